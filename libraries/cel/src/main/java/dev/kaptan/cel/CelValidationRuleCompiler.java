@@ -5,8 +5,8 @@ import dev.kaptan.api.model.custom.value.StructuralSchema;
 import dev.kaptan.api.model.rule.CelRuleValidator;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,29 +22,24 @@ public final class CelValidationRuleCompiler implements ValidationRuleCompiler {
 
     @Override
     public List<Cause> validateDeclarations(ObjectNode schema, String path) {
-        var errors = new FieldErrors();
-        malformed(schema, path, errors);
-        return errors.causes();
+        Field root = Field.of(schema, path);
+        malformed(root);
+        return root.causes();
     }
 
-    private static void malformed(ObjectNode schema, String path, FieldErrors errors) {
-        RuleFieldValidator.check(schema, path, errors);
+    private static void malformed(Field schema) {
+        if (!schema.isObject()) {
+            return;
+        }
+        RuleFieldValidator.check(schema);
         for (String name : List.of("additionalProperties", "items", "not")) {
-            if (schema.path(name) instanceof ObjectNode part) {
-                malformed(part, path + "." + name, errors);
-            }
+            malformed(schema.get(name));
         }
-        for (var property : schema.path("properties").properties()) {
-            if (property.getValue() instanceof ObjectNode part) {
-                malformed(part, path + ".properties[" + property.getKey() + "]", errors);
-            }
-        }
+        schema.get("properties")
+                .keys()
+                .forEach(name -> malformed(schema.get("properties").key(name)));
         for (String name : List.of("allOf", "anyOf", "oneOf")) {
-            for (int index = 0; index < schema.path(name).size(); index++) {
-                if (schema.path(name).get(index) instanceof ObjectNode part) {
-                    malformed(part, path + "." + name + "[" + index + "]", errors);
-                }
-            }
+            schema.get(name).items().forEach(CelValidationRuleCompiler::malformed);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.cel.schema.SchemaType;
 
 import org.jspecify.annotations.Nullable;
@@ -24,115 +24,100 @@ final class RuleExpressionValidator {
      *     unavailable, or null
      */
     private record SchemaLocation(
-            String path, boolean resource, long cardinality, @Nullable String uncorrelatable) {
-
-        SchemaLocation child(String step, ObjectNode schema, boolean correlatable) {
-            boolean embedded = schema.path("x-kubernetes-embedded-resource").asBoolean(false);
-            String lost = uncorrelatable == null && !correlatable ? path : uncorrelatable;
-            return new SchemaLocation(path + step, embedded, cardinality, lost);
+            Field schema, boolean resource, long cardinality, @Nullable String uncorrelatable) {
+        SchemaLocation child(Field child, boolean correlatable) {
+            boolean embedded = child.get("x-kubernetes-embedded-resource").flag();
+            String lost = uncorrelatable == null && !correlatable ? schema.path() : uncorrelatable;
+            return new SchemaLocation(child, embedded, cardinality, lost);
         }
 
-        /**
-         * Returns this location with its cardinality multiplied by {@code maxItems} or {@code
-         * maxProperties}.
-         */
         SchemaLocation perElement(JsonNode most) {
             boolean bounded = cardinality >= 0 && most.isIntegralNumber();
             long product =
                     bounded ? cardinality * Math.clamp(most.asLong(0), 0, Integer.MAX_VALUE) : -1;
-            return new SchemaLocation(path, resource, product < 0 ? -1 : product, uncorrelatable);
+            return new SchemaLocation(schema, resource, product < 0 ? -1 : product, uncorrelatable);
         }
     }
 
-    private final FieldErrors errors = new FieldErrors();
-    private final SchemaCostLimits limits = new SchemaCostLimits(errors);
+    private final SchemaCostLimits limits = new SchemaCostLimits();
 
     private RuleExpressionValidator() {}
 
     static List<Cause> validate(ObjectNode schema, String path) {
+        Field root = Field.of(schema, path);
         var acceptance = new RuleExpressionValidator();
-        acceptance.visit(schema, new SchemaLocation(path, true, 1, null));
-        acceptance.limits.checkTotal(path);
-        return acceptance.errors.causes();
+        acceptance.visit(new SchemaLocation(root, true, 1, null));
+        acceptance.limits.checkTotal(root);
+        return root.causes();
     }
 
-    private void visit(ObjectNode schema, SchemaLocation schemaLocation) {
-        if (schema.path("additionalProperties") instanceof ObjectNode values) {
+    private void visit(SchemaLocation location) {
+        Field schema = location.schema();
+        if (!schema.isObject()) {
+            return;
+        }
+        visit(
+                location.child(schema.get("additionalProperties"), true)
+                        .perElement(schema.get("maxProperties").value()));
+        Field properties = schema.get("properties");
+        properties.keys().forEach(name -> visit(location.child(properties.key(name), true)));
+        if (schema.has("items")) {
+            boolean map = schema.get("x-kubernetes-list-type").is("map");
             visit(
-                    values,
-                    schemaLocation
-                            .child(".additionalProperties", values, true)
-                            .perElement(schema.path("maxProperties")));
+                    location.child(schema.get("items"), map)
+                            .perElement(schema.get("maxItems").value()));
         }
-
-        for (var property : schema.path("properties").properties()) {
-            if (property.getValue() instanceof ObjectNode part) {
-                visit(
-                        part,
-                        schemaLocation.child(".properties[" + property.getKey() + "]", part, true));
-            }
-        }
-        if (schema.path("items") instanceof ObjectNode items) {
-            boolean map = schema.path("x-kubernetes-list-type").asString("").equals("map");
-            visit(
-                    items,
-                    schemaLocation.child(".items", items, map).perElement(schema.path("maxItems")));
-        }
-        List<ValidationRule> rules = ValidationRule.of(schema);
+        List<ValidationRule> rules = ValidationRule.of(schema.object());
         if (!rules.isEmpty()) {
-            check(schema, rules, schemaLocation);
+            check(rules, location);
         }
     }
 
-    private void check(
-            ObjectNode schema, List<ValidationRule> rules, SchemaLocation schemaLocation) {
-        String path = schemaLocation.path() + "." + ValidationRule.FIELD;
-        SchemaType type = SchemaType.of(schema, SchemaType.SELF, schemaLocation.resource());
+    private void check(List<ValidationRule> rules, SchemaLocation location) {
+        Field field = location.schema().get(ValidationRule.FIELD);
+        SchemaType type =
+                SchemaType.of(location.schema().object(), SchemaType.SELF, location.resource());
         if (type == null) {
             String text =
                     "Internal error: internal error: failed to retrieve type information for "
                             + ValidationRule.FIELD;
-            errors.addAll(List.of(new Cause("InternalError", text, path)));
+            field.addAll(List.of(new Cause("InternalError", text, field.path())));
             return;
         }
         long cardinality =
-                schemaLocation.cardinality() >= 0
-                        ? schemaLocation.cardinality()
+                location.cardinality() >= 0
+                        ? location.cardinality()
                         : MAX_REQUEST_BYTES / (type.declared().minSerializedSize() + 1);
         int index = 0;
         for (CompiledRule rule : CompiledRule.compileAll(rules, type)) {
-            check(rule, path + "[" + index++ + "]", cardinality, schemaLocation);
+            check(rule, field.item(index++), cardinality, location);
         }
     }
 
-    private void check(
-            CompiledRule rule, String path, long cardinality, SchemaLocation schemaLocation) {
-        ValidationRule declaration = rule.declaration();
+    private void check(CompiledRule rule, Field field, long cardinality, SchemaLocation location) {
+        Field expression = field.get("rule");
+        Field message = field.get("messageExpression");
         if (rule.program() != null) {
-            limits.add(path + ".rule", "rule", rule.program().maxCost(), cardinality);
+            limits.add(expression, "rule", rule.program().maxCost(), cardinality);
         }
         if (rule.error() != null) {
-            errors.invalidValue(path + ".rule", declaration.toGoJson(), rule.error());
+            expression.invalidValue(rule.declaration().toGoJson(), rule.error());
         }
         if (rule.messageError() != null) {
-            errors.invalidValue(
-                    path + ".messageExpression", declaration.toGoJson(), rule.messageError());
+            message.invalidValue(rule.declaration().toGoJson(), rule.messageError());
         }
         if (rule.message() != null) {
-            limits.add(
-                    path + ".messageExpression", "messageExpression", rule.message().maxCost(), 1);
+            limits.add(message, "messageExpression", rule.message().maxCost(), 1);
         }
-        if (rule.usesOldSelf() && schemaLocation.uncorrelatable() != null) {
-            errors.invalid(
-                    path + ".rule",
-                    declaration.rule(),
+        if (!rule.usesOldSelf()) {
+            field.get("optionalOldSelf")
+                    .invalidIf(
+                            field.has("optionalOldSelf"),
+                            "may not be set if oldSelf is not used in rule");
+        } else if (location.uncorrelatable() != null) {
+            expression.invalid(
                     "oldSelf cannot be used on the uncorrelatable portion of the schema within "
-                            + schemaLocation.uncorrelatable());
-        } else if (!rule.usesOldSelf() && declaration.optionalOldSelf() != null) {
-            errors.invalidValue(
-                    path + ".optionalOldSelf",
-                    declaration.optionalOldSelf(),
-                    "may not be set if oldSelf is not used in rule");
+                            + location.uncorrelatable());
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,50 +21,40 @@ final class RuleFieldValidator {
 
     private RuleFieldValidator() {}
 
-    static void check(ObjectNode schema, String path, FieldErrors errors) {
-        int index = 0;
-        for (ValidationRule rule : ValidationRule.of(schema)) {
-            String place = path + "." + ValidationRule.FIELD + "[" + index++ + "]";
-            checkRuleAndMessage(rule, place, errors);
-            if (rule.reason() != null && !REASONS.contains(rule.reason())) {
-                errors.notSupported(place + ".reason", rule.reason(), REASONS);
+    static void check(Field schema) {
+        for (Field rule : schema.get(ValidationRule.FIELD).items()) {
+            checkRuleAndMessage(rule);
+            if (rule.has("reason")) {
+                rule.get("reason").requireOneOf(REASONS);
             }
-            checkFieldPath(rule.fieldPath(), schema, place + ".fieldPath", errors);
+            checkFieldPath(rule.get("fieldPath"), schema.object());
         }
     }
 
-    private static void checkRuleAndMessage(ValidationRule rule, String place, FieldErrors errors) {
-        String message = rule.message();
-        if (rule.rule().isBlank()) {
-            errors.required(place + ".rule", "rule is not specified");
-        } else if (!message.isEmpty() && message.isBlank()) {
-            errors.invalid(place + ".message", message, "must be non-empty if specified");
-        } else if (hasLineBreak(message.strip())) {
-            errors.invalid(place + ".message", message, "must not contain line breaks");
-        } else if (hasLineBreak(rule.rule().strip()) && message.isBlank()) {
-            errors.required(
-                    place + ".message", "message must be specified if rule contains line breaks");
+    private static void checkRuleAndMessage(Field rule) {
+        String text = rule.get("rule").text();
+        Field message = rule.get("message");
+        if (text.isBlank()) {
+            rule.get("rule").required("rule is not specified");
+        } else if (!message.isEmpty() && message.text().isBlank()) {
+            message.invalid("must be non-empty if specified");
+        } else if (hasLineBreak(message.text().strip())) {
+            message.invalid("must not contain line breaks");
+        } else if (hasLineBreak(text.strip())) {
+            message.require("message must be specified if rule contains line breaks");
         }
-        if (!rule.messageExpression().isEmpty() && rule.messageExpression().isBlank()) {
-            errors.required(
-                    place + ".messageExpression",
-                    "messageExpression must be non-empty if specified");
-        }
+        Field expression = rule.get("messageExpression");
+        expression.requiredIf(
+                !expression.isEmpty() && expression.text().isBlank(),
+                "messageExpression must be non-empty if specified");
     }
 
-    private static void checkFieldPath(
-            String path, ObjectNode schema, String place, FieldErrors errors) {
-        if (path.isEmpty()) {
-            return;
-        }
-        if (path.isBlank()) {
-            errors.invalid(place, path, "must be non-empty if specified");
-        }
-        if (hasLineBreak(path)) {
-            errors.invalid(place, path, "must not contain line breaks");
-        }
-        if (RuleFieldPath.resolve(path, schema) == null) {
-            errors.invalid(place, path, "must be a valid path");
+    private static void checkFieldPath(Field path, ObjectNode schema) {
+        if (!path.isEmpty()) {
+            path.invalidIf(path.text().isBlank(), "must be non-empty if specified");
+            path.invalidIf(hasLineBreak(path.text()), "must not contain line breaks");
+            path.invalidIf(
+                    RuleFieldPath.resolve(path.text(), schema) == null, "must be a valid path");
         }
     }
 

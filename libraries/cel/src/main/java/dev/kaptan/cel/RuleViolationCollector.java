@@ -1,7 +1,7 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 
@@ -30,9 +30,9 @@ final class RuleViolationCollector {
      * instead of the value.
      */
     void addEvaluationError(String path, String type, String detail) {
-        var errors = new FieldErrors();
-        errors.invalid(formatPath(path), type, detail);
-        causes.addAll(errors.causes());
+        Field field = Field.at(formatPath(path));
+        field.invalid(type, detail);
+        causes.addAll(field.causes());
     }
 
     /** Adds a rule violation. */
@@ -65,6 +65,6 @@ final class RuleViolationCollector {
 
     /** Returns the path, or {@code <nil>} if it is empty, as upstream prints it. */
     private static String formatPath(String path) {
-        return path.isEmpty() ? "<nil>" : path;
+        return path.isEmpty() ? Field.NO_FIELD : path;
     }
 }

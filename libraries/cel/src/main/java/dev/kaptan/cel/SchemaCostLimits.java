@@ -1,6 +1,6 @@
 package dev.kaptan.cel;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,32 +20,27 @@ final class SchemaCostLimits {
 
     private static final int MAX_REPORTED_RULES = 4;
 
-    private record RuleCost(String path, long cost) {}
+    private record RuleCost(Field rule, long cost) {}
 
-    private final FieldErrors errors;
     private final List<RuleCost> expensive = new ArrayList<>();
     private long total;
-
-    SchemaCostLimits(FieldErrors errors) {
-        this.errors = errors;
-    }
 
     /**
      * Adds the cost of an expression that may be evaluated {@code cardinality} times per object.
      */
-    void add(String path, String name, long cost, long cardinality) {
+    void add(Field rule, String name, long cost, long cardinality) {
         long all = Math.unsignedMultiplyHigh(cost, cardinality) == 0 ? cost * cardinality : -1;
         if (Long.compareUnsigned(all, PER_RULE_LIMIT) > 0) {
-            errors.forbidden(path, exceeds("estimated " + name + " cost", all, PER_RULE_LIMIT));
+            rule.forbidden(exceeds("estimated " + name + " cost", all, PER_RULE_LIMIT));
         }
         total = Long.compareUnsigned(total + all, total) < 0 ? -1 : total + all;
         if (Long.compareUnsigned(all, MIN_REPORTED_COST) >= 0) {
-            expensive.add(new RuleCost(path, all));
+            expensive.add(new RuleCost(rule, all));
         }
     }
 
     /** Rejects a schema whose total rule cost exceeds the limit. */
-    void checkTotal(String path) {
+    void checkTotal(Field schema) {
         if (Long.compareUnsigned(total, PER_SCHEMA_LIMIT) <= 0) {
             return;
         }
@@ -53,13 +48,13 @@ final class SchemaCostLimits {
                 .sorted(Comparator.comparing(RuleCost::cost, (a, b) -> Long.compareUnsigned(b, a)))
                 .limit(MAX_REPORTED_RULES)
                 .forEach(each ->
-                        errors.forbidden(
-                                each.path(),
-                                "contributed to estimated rule cost total exceeding cost"
-                                        + " limit for entire OpenAPIv3 schema"));
+                        each.rule()
+                                .forbidden(
+                                        "contributed to estimated rule cost total exceeding cost"
+                                                + " limit for entire OpenAPIv3 schema"));
         String what =
                 ValidationRule.FIELD + " estimated rule cost total for entire OpenAPIv3 schema";
-        errors.forbidden(path, exceeds(what, total, PER_SCHEMA_LIMIT));
+        schema.forbidden(exceeds(what, total, PER_SCHEMA_LIMIT));
     }
 
     private static String exceeds(String what, long cost, long limit) {

@@ -1,11 +1,8 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.net.URI;
 
@@ -16,7 +13,6 @@ import java.net.URI;
 final class ApiApprovalValidation {
 
     private static final String ANNOTATION = "api-approved.kubernetes.io";
-    private static final String FIELD = "metadata.annotations[" + ANNOTATION + "]";
     private static final String SEE = ", see https://github.com/kubernetes/enhancements/pull/1111";
 
     private ApiApprovalValidation() {}
@@ -30,37 +26,35 @@ final class ApiApprovalValidation {
     /**
      * Validates the approval annotation. As upstream, an update may keep a missing or invalid one.
      */
-    static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors fieldErrors) {
-        String group = Json.text(crd, "spec", "group");
+    static void validate(Field crd, @Nullable Field old) {
         ApprovalState state = state(crd);
-        if (!isProtected(group) || old != null && state(old) == state) {
+        if (!isProtected(crd.get("spec", "group").text()) || old != null && state(old) == state) {
             return;
         }
         String needed = "protected groups must have approval annotation \"" + ANNOTATION + "\"";
         switch (state) {
             case GIVEN -> {}
-            case MISSING -> fieldErrors.required(FIELD, needed + SEE);
+            case MISSING -> annotation(crd).required(needed + SEE);
             case INVALID ->
-                    fieldErrors.invalid(
-                            FIELD,
-                            annotation(crd),
-                            needed
-                                    + " with either a URL or a reason starting with"
-                                    + " \"unapproved\""
-                                    + SEE);
+                    annotation(crd)
+                            .invalid(
+                                    needed
+                                            + " with either a URL or a reason starting with"
+                                            + " \"unapproved\""
+                                            + SEE);
         }
+    }
+
+    private static Field annotation(Field crd) {
+        return crd.get("metadata", "annotations").key(ANNOTATION);
     }
 
     private static boolean isProtected(String group) {
         return ("." + group).endsWith(".k8s.io") || ("." + group).endsWith(".kubernetes.io");
     }
 
-    private static String annotation(ObjectNode crd) {
-        return Json.text(crd, "metadata", "annotations", ANNOTATION);
-    }
-
-    private static ApprovalState state(ObjectNode crd) {
-        String text = annotation(crd);
+    private static ApprovalState state(Field crd) {
+        String text = annotation(crd).text();
         if (text.isEmpty()) {
             return ApprovalState.MISSING;
         }

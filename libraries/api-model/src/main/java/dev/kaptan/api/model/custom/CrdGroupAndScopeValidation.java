@@ -1,10 +1,7 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
@@ -13,36 +10,29 @@ final class CrdGroupAndScopeValidation {
 
     private CrdGroupAndScopeValidation() {}
 
-    static void validate(CrdSpec spec, FieldErrors fieldErrors) {
-        String group = spec.json().path("group").asString("");
-        List<String> wrong = NameValidation.dnsSubdomain(group);
+    static void validate(Field spec) {
+        Field group = spec.get("group");
+        List<String> wrong = NameValidation.dnsSubdomain(group.text());
         if (group.isEmpty()) {
-            fieldErrors.required("spec.group", "");
+            group.required("");
         } else if (!wrong.isEmpty()) {
-            fieldErrors.invalid("spec.group", group, String.join(",", wrong));
-        } else if (!group.contains(".")) {
-            fieldErrors.invalid("spec.group", group, "should be a domain with at least one dot");
+            group.invalid(String.join(",", wrong));
+        } else if (!group.text().contains(".")) {
+            group.invalid("should be a domain with at least one dot");
         }
-        requireOneOf(
-                spec.json().path("scope"),
-                List.of("Cluster", "Namespaced"),
-                "spec.scope",
-                fieldErrors);
-        if (spec.json().path("preserveUnknownFields").asBoolean(false)) {
-            fieldErrors.invalidValue(
-                    "spec.preserveUnknownFields",
-                    "true",
-                    "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in"
-                            + " spec.versions[*].schema instead");
-        }
+        requireOneOf(spec.get("scope"), "Cluster", "Namespaced");
+        Field preserve = spec.get("preserveUnknownFields");
+        preserve.invalidIf(
+                preserve.flag(),
+                "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in"
+                        + " spec.versions[*].schema instead");
     }
 
-    static void requireOneOf(
-            JsonNode value, List<String> supported, String field, FieldErrors fieldErrors) {
-        if (value.asString("").isEmpty()) {
-            fieldErrors.required(field, "");
-        } else if (!supported.contains(value.asString())) {
-            fieldErrors.notSupportedValue(field, ErrorValueFormatter.format(value), supported);
+    static void requireOneOf(Field field, String... supported) {
+        if (field.isEmpty()) {
+            field.required("");
+        } else {
+            field.requireOneOf(supported);
         }
     }
 }

@@ -5,8 +5,8 @@ import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,17 +59,19 @@ final class CrdSchemaValidator {
         this.rules = rules;
     }
 
-    void validate(CrdSpec spec, @Nullable CrdSpec old, FieldErrors fieldErrors) {
+    void validate(CrdSpec spec, @Nullable CrdSpec old) {
         boolean status =
                 spec.versions().stream()
                         .anyMatch(each -> Json.at(each, "subresources", "status").isObject());
         for (VersionField versionField : spec.schemas()) {
-            ObjectNode schema = Json.objectAt(versionField.value(), "openAPIV3Schema");
+            Field schema = versionField.value().get("openAPIV3Schema");
             ObjectNode stored =
                     old == null ? null : schema(old, versionField.version().path("name"));
-            if (schema != null && !(stored != null && SemanticEquality.isEqual(schema, stored))) {
-                String path = versionField.path() + ".openAPIV3Schema";
-                fieldErrors.addAll(validate(schema, path, status, stored));
+            if (schema.isObject()
+                    && !(stored != null && SemanticEquality.isEqual(schema.value(), stored))) {
+                Field own = schema.detached();
+                validate(own, status, stored);
+                schema.addAll(own.causes());
             }
         }
     }
@@ -82,49 +84,42 @@ final class CrdSchemaValidator {
                 .orElse(null);
     }
 
-    private List<Cause> validate(
-            ObjectNode schema, String path, boolean status, @Nullable ObjectNode stored) {
-        var fieldErrors = new FieldErrors();
+    private void validate(Field schema, boolean status, @Nullable ObjectNode stored) {
         if (status) {
-            validateRoot(schema, path, fieldErrors);
+            validateRoot(schema);
         }
-        if (schema.path("nullable").asBoolean(false)) {
-            fieldErrors.forbidden(path + ".nullable", "nullable cannot be true at the root");
-        }
-        String unsupported = UnsupportedSchemaKeywords.findError(schema);
+        schema.get("nullable")
+                .forbiddenIf(schema.get("nullable").flag(), "nullable cannot be true at the root");
+        String unsupported = UnsupportedSchemaKeywords.findError(schema.object());
         if (unsupported == null) {
-            List<Cause> structural = StructuralSchemaValidation.validate(schema, path);
-            fieldErrors.addAll(structural);
+            List<Cause> structural = StructuralSchemaValidation.validate(schema);
+            schema.addAll(structural);
             if (structural.isEmpty()) {
-                fieldErrors.addAll(SchemaDefaultValidation.validate(schema, path, rules));
+                SchemaDefaultValidation.validate(schema, rules);
             }
         }
-        fieldErrors.addAll(SchemaKeywordValidation.validate(schema, path));
-        fieldErrors.addAll(rules.validateDeclarations(schema, path));
-        if (fieldErrors.isEmpty() && unsupported != null) {
-            fieldErrors.invalid(path, "", unsupported);
+        SchemaKeywordValidation.validate(schema);
+        schema.addAll(rules.validateDeclarations(schema.object(), schema.path()));
+        if (!schema.hasErrors() && unsupported != null) {
+            schema.invalid("", unsupported);
         }
-        if (fieldErrors.isEmpty()) {
-            fieldErrors.addAll(rules.validateExpressions(schema, path, stored));
+        if (!schema.hasErrors()) {
+            schema.addAll(rules.validateExpressions(schema.object(), schema.path(), stored));
         }
-        return fieldErrors.causes();
     }
 
-    private static void validateRoot(ObjectNode schema, String path, FieldErrors fieldErrors) {
-        String type = schema.path("type").asString("");
-        if (!type.isEmpty() && !type.equals("object")) {
-            fieldErrors.invalid(
-                    path + ".type",
-                    type,
-                    "only \"object\" is allowed as the type at the root of the schema if the status"
-                            + " subresource is enabled");
-        }
-        if (schema.propertyNames().stream()
+    private static void validateRoot(Field schema) {
+        Field type = schema.get("type");
+        type.invalidIf(
+                !type.isEmpty() && !type.is("object"),
+                "only \"object\" is allowed as the type at the root of the schema if the status"
+                        + " subresource is enabled");
+        if (schema.keys().stream()
                 .anyMatch(name ->
-                        !allowedAtRoot(name) && UnsupportedSchemaKeywords.isUsed(schema, name))) {
-            fieldErrors.invalidValue(
-                    path,
-                    ErrorValueFormatter.json(schema),
+                        !allowedAtRoot(name)
+                                && UnsupportedSchemaKeywords.isUsed(schema.value(), name))) {
+            schema.invalidValue(
+                    ErrorValueFormatter.json(schema.value()),
                     "only [%s] fields are allowed at the root of the schema if the status subresource is enabled"
                             .formatted(String.join(" ", ALLOWED_AT_ROOT)));
         }

@@ -2,11 +2,10 @@ package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,17 +13,17 @@ import java.util.List;
  * versions, upstream reports it at the top of the spec: for example, {@code spec.validation}
  * instead of {@code spec.versions[0].schema}.
  */
-record CrdSpec(JsonNode json) {
+record CrdSpec(Field spec) {
 
     /**
      * The value of a per-version field, with its error path.
      *
      * @param version the first version with this value
      */
-    record VersionField(ObjectNode version, String path, JsonNode value) {}
+    record VersionField(ObjectNode version, Field value) {}
 
     List<ObjectNode> versions() {
-        return Json.objectsAt(json, "versions");
+        return Json.objectsAt(spec.value(), "versions");
     }
 
     List<VersionField> schemas() {
@@ -45,24 +44,18 @@ record CrdSpec(JsonNode json) {
 
     /** Returns each version's value of a field, or a single entry if all are equal. */
     private List<VersionField> versionFields(String field, String common) {
-        List<ObjectNode> versions = versions();
+        List<Field> versions = spec.get("versions").items();
         if (isCommon(field)) {
-            return versions.isEmpty()
-                    ? List.of()
-                    : List.of(
+            return versions.stream()
+                    .limit(1)
+                    .map(first ->
                             new VersionField(
-                                    versions.get(0),
-                                    "spec." + common,
-                                    versions.get(0).path(field)));
+                                    first.object(), first.get(field).reportedAt(spec.get(common))))
+                    .toList();
         }
-        var parts = new ArrayList<VersionField>();
-        for (int i = 0; i < versions.size(); i++) {
-            ObjectNode version = versions.get(i);
-            parts.add(
-                    new VersionField(
-                            version, "spec.versions[" + i + "]." + field, version.path(field)));
-        }
-        return parts;
+        return versions.stream()
+                .map(each -> new VersionField(each.object(), each.get(field)))
+                .toList();
     }
 
     boolean isCommon(String field) {

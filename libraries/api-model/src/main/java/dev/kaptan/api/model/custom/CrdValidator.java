@@ -1,14 +1,11 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -69,22 +66,20 @@ public final class CrdValidator {
     }
 
     /** Validates a new, defaulted CRD, except for its metadata. */
-    public List<Cause> validateCreate(ObjectNode crd) {
-        return validate(crd, null);
+    public void validateCreate(Field crd) {
+        validate(crd, null);
     }
 
     /**
      * Validates an updated CRD. An unchanged schema is accepted even if it would now be rejected.
      */
-    public List<Cause> validateUpdate(ObjectNode crd, ObjectNode old) {
-        return validate(crd, old);
+    public void validateUpdate(Field crd, Field old) {
+        validate(crd, old);
     }
 
     /** Validates a status update of a CRD. */
-    public List<Cause> validateStatusUpdate(ObjectNode crd) {
-        var fieldErrors = new FieldErrors();
-        CrdNamesValidation.validate(Json.at(crd, "status", "acceptedNames"), "status", fieldErrors);
-        return fieldErrors.causes();
+    public void validateStatusUpdate(Field crd) {
+        CrdNamesValidation.validate(crd.get("status", "acceptedNames"));
     }
 
     /**
@@ -98,57 +93,42 @@ public final class CrdValidator {
                 .toList();
     }
 
-    private List<Cause> validate(ObjectNode crd, @Nullable ObjectNode old) {
-        var fieldErrors = new FieldErrors();
-        var spec = new CrdSpec(crd.path("spec"));
-        validateName(crd, fieldErrors);
-        CrdGroupAndScopeValidation.validate(spec, fieldErrors);
-        CrdVersionValidation.validate(spec, fieldErrors);
-        schemas.validate(spec, old == null ? null : new CrdSpec(old.path("spec")), fieldErrors);
-        CrdNamesValidation.validateRequired(spec.json().path("names"), fieldErrors);
-        CrdNamesValidation.validate(spec.json().path("names"), "spec", fieldErrors);
-        CrdConversionValidation.validate(spec.json().path("conversion"), fieldErrors);
+    private void validate(Field crd, @Nullable Field old) {
+        Field spec = crd.get("spec");
+        Field name = crd.get("metadata", "name").or("");
+        name.invalidIf(
+                !name.is(spec.get("names", "plural").text() + "." + spec.get("group").text()),
+                "must be spec.names.plural+\".\"+spec.group");
+        CrdGroupAndScopeValidation.validate(spec);
+        CrdVersionValidation.validate(new CrdSpec(spec));
+        schemas.validate(new CrdSpec(spec), old == null ? null : new CrdSpec(old.get("spec")));
+        CrdNamesValidation.validateRequired(spec.get("names"));
+        CrdNamesValidation.validate(spec.get("names"));
+        CrdConversionValidation.validate(spec.get("conversion"));
         if (old != null) {
-            validateImmutableFields(crd, old, fieldErrors);
+            validateImmutableFields(spec, old);
         }
-        CrdNamesValidation.validate(Json.at(crd, "status", "acceptedNames"), "status", fieldErrors);
-        StoredVersionsValidation.validate(crd, fieldErrors);
-        ApiApprovalValidation.validate(crd, old, fieldErrors);
-        return fieldErrors.causes();
-    }
-
-    private static void validateName(ObjectNode crd, FieldErrors fieldErrors) {
-        String name = Json.text(crd, "metadata", "name");
-        String plural = Json.text(crd, "spec", "names", "plural");
-        if (!name.equals(plural + "." + Json.text(crd, "spec", "group"))) {
-            fieldErrors.invalid(
-                    "metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
-        }
+        validateStatusUpdate(crd);
+        StoredVersionsValidation.validate(crd);
+        ApiApprovalValidation.validate(crd, old);
     }
 
     /**
      * Rejects changes to the fields that determine the names and storage paths of custom resources.
      */
-    private static void validateImmutableFields(
-            ObjectNode crd, ObjectNode old, FieldErrors fieldErrors) {
+    private static void validateImmutableFields(Field spec, Field old) {
         boolean established =
-                Json.objectsAt(old, "status", "conditions").stream()
+                old.get("status", "conditions").items().stream()
                         .anyMatch(each ->
-                                each.path("type").asString("").equals("Established")
-                                        && each.path("status").asString("").equals("True"));
-        if (established) {
-            requireUnchanged(crd, old, fieldErrors, "spec", "scope");
-            requireUnchanged(crd, old, fieldErrors, "spec", "names", "kind");
-        }
-        requireUnchanged(crd, old, fieldErrors, "spec", "group");
-        requireUnchanged(crd, old, fieldErrors, "spec", "names", "plural");
-    }
-
-    private static void requireUnchanged(
-            ObjectNode one, ObjectNode other, FieldErrors fieldErrors, String... path) {
-        JsonNode value = Json.at(one, path);
-        if (!SemanticEquality.isEqual(value, Json.at(other, path))) {
-            fieldErrors.invalid(String.join(".", path), value.asString(""), "field is immutable");
+                                each.get("type").is("Established")
+                                        && each.get("status").is("True"));
+        var paths =
+                established
+                        ? List.of("scope", "names.kind", "group", "names.plural")
+                        : List.of("group", "names.plural");
+        for (String path : paths) {
+            String[] names = path.split("\\.");
+            spec.get(names).or("").requireUnchanged(old.get("spec").get(names).or(""));
         }
     }
 }

@@ -1,14 +1,10 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.CrdSpec.VersionField;
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** Validates the versions of a CRD, except for their schemas. */
 final class CrdVersionValidation {
@@ -17,79 +13,52 @@ final class CrdVersionValidation {
 
     private CrdVersionValidation() {}
 
-    static void validate(CrdSpec spec, FieldErrors fieldErrors) {
-        List<ObjectNode> versions = spec.versions();
-        for (int i = 0; i < versions.size(); i++) {
-            String path = "spec.versions[" + i + "]";
-            validateName(versions.get(i), path + ".name", fieldErrors);
-            if (!versions.get(i).path("schema").path("openAPIV3Schema").isObject()) {
-                fieldErrors.required(path + ".schema.openAPIV3Schema", "");
-            }
-            validateDeprecation(versions.get(i), path + ".deprecationWarning", fieldErrors);
+    static void validate(CrdSpec spec) {
+        Field versions = spec.spec().get("versions");
+        for (Field version : versions.items()) {
+            version.get("name").check(CrdNamesValidation::label);
+            Field schema = version.get("schema", "openAPIV3Schema");
+            schema.requiredIf(!schema.isObject(), "");
+            validateDeprecation(version);
         }
         if (!versions.isEmpty()) {
-            validateName(versions.get(0), "spec.version", fieldErrors);
+            versions.item(0)
+                    .get("name")
+                    .reportedAt("spec.version")
+                    .check(CrdNamesValidation::label);
         }
-        long names = versions.stream().map(each -> each.path("name")).distinct().count();
-        if (names < versions.size()) {
-            fieldErrors.invalidValue(
-                    "spec.versions", format(spec), "must contain unique version names");
+        if (spec.versions().stream().map(each -> each.path("name")).distinct().count()
+                < versions.size()) {
+            versions.invalidValue(format(spec), "must contain unique version names");
         }
-        if (versions.stream().filter(each -> flag(each, "storage")).count() != 1) {
-            fieldErrors.invalidValue(
-                    "spec.versions",
-                    format(spec),
-                    "must have exactly one version marked as storage version");
+        if (spec.versions().stream().filter(each -> flag(each, "storage")).count() != 1) {
+            versions.invalidValue(
+                    format(spec), "must have exactly one version marked as storage version");
         }
-        for (VersionField versionField : spec.subresources()) {
-            CrdScaleValidation.validate(
-                    versionField.value().path("scale"),
-                    versionField.path() + ".scale",
-                    fieldErrors);
-        }
-        for (VersionField versionField : spec.columns()) {
-            PrinterColumnValidation.validate(
-                    versionField.value(), versionField.path(), fieldErrors);
-        }
-        for (VersionField versionField : spec.selectableFields()) {
-            SelectableFieldValidation.validate(versionField, fieldErrors);
-        }
+        spec.subresources().forEach(each -> CrdScaleValidation.validate(each.value().get("scale")));
+        spec.columns().forEach(each -> PrinterColumnValidation.validate(each.value()));
+        spec.selectableFields().forEach(SelectableFieldValidation::validate);
     }
 
     private static boolean flag(JsonNode version, String name) {
         return version.path(name).asBoolean(false);
     }
 
-    private static void validateName(ObjectNode version, String path, FieldErrors fieldErrors) {
-        String name = version.path("name").asString("");
-        List<String> wrong = NameValidation.dns1035Label(name);
-        if (!wrong.isEmpty()) {
-            fieldErrors.invalid(path, name, String.join(",", wrong));
-        }
-    }
-
-    private static void validateDeprecation(
-            ObjectNode version, String path, FieldErrors fieldErrors) {
-        JsonNode warning = version.path("deprecationWarning");
-        if (!warning.isString()) {
+    private static void validateDeprecation(Field version) {
+        Field warning = version.get("deprecationWarning");
+        if (!warning.isSet()) {
             return;
         }
-        String text = warning.asString();
-        if (!flag(version, "deprecated")) {
-            fieldErrors.invalid(path, text, "can only be set for deprecated versions");
+        if (!version.get("deprecated").flag()) {
+            warning.invalid("can only be set for deprecated versions");
             return;
         }
-        if (text.length() > MAX_WARNING_LENGTH) {
-            fieldErrors.invalid(path, text, "must be <= 256 characters long");
-        }
-        if (text.isEmpty()) {
-            fieldErrors.invalid(path, text, "must not be an empty string");
-        }
+        String text = warning.text();
+        warning.invalidIf(text.length() > MAX_WARNING_LENGTH, "must be <= 256 characters long");
+        warning.invalidIf(text.isEmpty(), "must not be an empty string");
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i))) {
-                fieldErrors.invalid(
-                        path,
-                        text,
+                warning.invalid(
                         "must only contain printable UTF-8 characters; non-printable character"
                                 + " found at index "
                                 + i);

@@ -11,8 +11,8 @@ import dev.kaptan.api.model.rule.CelRuleValidator;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.schema.Schema;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class CustomResourceSchema {
                     "FieldValueInvalid",
                     "Invalid value: null: some validation rules were not checked because the object"
                             + " was invalid; correct the existing errors to complete validation",
-                    FieldErrors.NO_FIELD);
+                    Field.NO_FIELD);
 
     private final Schema schema;
     private final StructuralSchema root;
@@ -121,38 +121,38 @@ public final class CustomResourceSchema {
      * @param old null for a new object
      */
     public ValidationResult check(ObjectNode object, @Nullable ObjectNode old) {
-        var fieldErrors = new FieldErrors();
-        fieldErrors.addAll(SchemaValueValidator.validate(root, object, old, ""));
-        fieldErrors.addAll(EmbeddedResourceValidation.validate(root, object, ""));
-        return checkListsAndRules(object, old, fieldErrors);
+        Field field = Field.of(object);
+        field.addAll(SchemaValueValidator.validate(root, object, old, ""));
+        EmbeddedResourceValidation.validate(root, field);
+        return checkListsAndRules(field, old);
     }
 
     /** Like {@link #check}, for a write to the status subresource. */
     public ValidationResult checkStatus(ObjectNode object, ObjectNode old) {
-        var fieldErrors = new FieldErrors();
+        Field field = Field.of(object);
         StructuralSchema status = root.properties().get("status");
         if (status != null && object.has("status")) {
-            fieldErrors.addAll(
+            field.addAll(
                     SchemaValueValidator.validate(
                             status, object.get("status"), old.get("status"), "status"));
         }
-        return checkListsAndRules(object, old, fieldErrors);
+        return checkListsAndRules(field, old);
     }
 
-    private ValidationResult checkListsAndRules(
-            ObjectNode object, @Nullable ObjectNode old, FieldErrors fieldErrors) {
-        if (old == null || ListUniquenessValidation.validate(root, old, "").isEmpty()) {
-            fieldErrors.addAll(ListUniquenessValidation.validate(root, object, ""));
+    private ValidationResult checkListsAndRules(Field field, @Nullable ObjectNode old) {
+        ObjectNode object = field.object();
+        if (old == null || !ListUniquenessValidation.hasErrors(root, old)) {
+            ListUniquenessValidation.validate(root, field);
         }
         if (rules == null) {
-            return new ValidationResult(fieldErrors.causes(), List.of());
+            return new ValidationResult(field.causes(), List.of());
         }
-        if (fieldErrors.causes().stream().anyMatch(cause -> BLOCKING.contains(cause.reason()))) {
-            fieldErrors.addAll(List.of(NOT_CHECKED));
-            return new ValidationResult(fieldErrors.causes(), List.of());
+        if (field.causes().stream().anyMatch(cause -> BLOCKING.contains(cause.reason()))) {
+            field.addAll(List.of(NOT_CHECKED));
+            return new ValidationResult(field.causes(), List.of());
         }
         ValidationResult validationResult = rules.check(object, old);
-        fieldErrors.addAll(validationResult.causes());
-        return new ValidationResult(fieldErrors.causes(), validationResult.warnings());
+        field.addAll(validationResult.causes());
+        return new ValidationResult(field.causes(), validationResult.warnings());
     }
 }

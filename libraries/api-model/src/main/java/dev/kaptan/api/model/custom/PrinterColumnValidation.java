@@ -1,8 +1,6 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
@@ -16,42 +14,32 @@ final class PrinterColumnValidation {
 
     private PrinterColumnValidation() {}
 
-    static void validate(JsonNode columns, String path, FieldErrors fieldErrors) {
-        for (int i = 0; i < columns.size(); i++) {
-            validateColumn(columns.get(i), path + "[" + i + "]", fieldErrors);
-        }
+    static void validate(Field columns) {
+        columns.items().forEach(PrinterColumnValidation::validateColumn);
     }
 
-    private static void validateColumn(JsonNode column, String path, FieldErrors fieldErrors) {
-        if (column.path("name").asString("").isEmpty()) {
-            fieldErrors.required(path + ".name", "");
-        }
-        String type = column.path("type").asString("");
+    private static void validateColumn(Field column) {
+        column.get("name").require();
+        Field type = column.get("type");
         String types = "must be one of " + String.join(",", TYPES);
-        if (type.isEmpty()) {
-            fieldErrors.required(path + ".type", types);
-        } else if (!TYPES.contains(type)) {
-            fieldErrors.invalid(path + ".type", type, types);
-        }
-        String format = column.path("format").asString("");
-        if (!format.isEmpty() && !FORMATS.contains(format)) {
-            fieldErrors.invalid(
-                    path + ".format", format, "must be one of " + String.join(",", FORMATS));
-        }
-        String jsonPath = column.path("jsonPath").asString("");
-        if (jsonPath.isEmpty()) {
-            fieldErrors.required(path + ".JSONPath", "");
+        type.require(types);
+        type.invalidIf(!type.isEmpty() && !TYPES.contains(type.text()), types);
+        Field format = column.get("format");
+        format.invalidIf(
+                !format.isEmpty() && !FORMATS.contains(format.text()),
+                "must be one of " + String.join(",", FORMATS));
+        Field path = column.get("jsonPath").reportedAt(column.get("JSONPath"));
+        if (path.isEmpty()) {
+            path.required("");
         } else {
-            isSimplePath(jsonPath, path + ".JSONPath", fieldErrors);
+            isSimplePath(path);
         }
     }
 
     /** Returns whether a JSONPath starts with a dot, and reports an error if it does not. */
-    static boolean isSimplePath(String path, String field, FieldErrors fieldErrors) {
-        if (!path.startsWith(".")) {
-            fieldErrors.invalid(field, path, "must be a simple json path starting with .");
-            return false;
-        }
-        return true;
+    static boolean isSimplePath(Field path) {
+        boolean isSimple = path.text().startsWith(".");
+        path.invalidIf(!isSimple, "must be a simple json path starting with .");
+        return isSimple;
     }
 }

@@ -1,9 +1,8 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 import java.util.List;
 import java.util.Map;
@@ -47,54 +46,45 @@ final class SchemaCombinatorValidation {
      * @param skipAnyOf whether the schema's own {@code anyOf} is exempt
      * @param skipFirst whether the {@code anyOf} in the first {@code allOf} entry is exempt
      */
-    static void validate(
-            JsonNode schema,
-            boolean skipAnyOf,
-            boolean skipFirst,
-            String path,
-            FieldErrors fieldErrors) {
+    static void validate(Field schema, boolean skipAnyOf, boolean skipFirst) {
         for (String list : LISTS) {
-            JsonNode alternatives = schema.path(list);
+            Field alternatives = schema.get(list);
             for (int i = 0; i < alternatives.size(); i++) {
                 if (!(skipAnyOf && list.equals("anyOf"))) {
-                    boolean skip = skipFirst && list.equals("allOf") && i == 0;
-                    String place = path + "." + list + "[" + i + "]";
-                    validateAlternative(alternatives.get(i), skip, place, fieldErrors);
+                    validateAlternative(
+                            alternatives.item(i), skipFirst && list.equals("allOf") && i == 0);
                 }
             }
         }
-        if (schema.path("not").isObject()) {
-            validateAlternative(schema.get("not"), false, path + ".not", fieldErrors);
+        if (schema.get("not").isObject()) {
+            validateAlternative(schema.get("not"), false);
         }
     }
 
-    private static void validateAlternative(
-            JsonNode schema, boolean skipAnyOf, String path, FieldErrors fieldErrors) {
-        validate(schema, skipAnyOf, false, path, fieldErrors);
-        StructuralSchemaValidation.validatePattern(schema, path, fieldErrors);
-        if (schema.path("items").isObject()) {
-            validateAlternative(schema.get("items"), false, path + ".items", fieldErrors);
+    private static void validateAlternative(Field schema, boolean skipAnyOf) {
+        validate(schema, skipAnyOf, false);
+        StructuralSchemaValidation.validatePattern(schema.get("pattern"));
+        if (schema.get("items").isObject()) {
+            validateAlternative(schema.get("items"), false);
         }
-        for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
-            String place = path + ".properties[" + entry.getKey() + "]";
-            validateAlternative(entry.getValue(), false, place, fieldErrors);
-            if (entry.getKey().equals("metadata")) {
-                fieldErrors.forbidden(place, "must not be specified in a nested context");
-            }
+        Field properties = schema.get("properties");
+        for (String name : properties.keys()) {
+            validateAlternative(properties.key(name), false);
+            properties
+                    .key(name)
+                    .forbiddenIf(
+                            name.equals("metadata"), "must not be specified in a nested context");
         }
-        STRUCTURAL_KEYWORDS.forEach((keyword, reason) -> {
-            if (isSet(schema, keyword)) {
-                fieldErrors.forbidden(path + "." + keyword, reason);
-            }
-        });
+        STRUCTURAL_KEYWORDS.forEach((keyword, reason) ->
+                schema.get(keyword).forbiddenIf(isSet(schema.value(), keyword), reason));
     }
 
     /**
      * Requires every field that appears inside the root schema's combinators to also be declared
      * outside them.
      */
-    static void requireDeclared(JsonNode schema, String path, FieldErrors fieldErrors) {
-        requireDeclared(schema, schema, path, path, fieldErrors);
+    static void requireDeclared(Field schema) {
+        requireDeclared(schema, schema);
     }
 
     private static boolean isSet(JsonNode schema, String keyword) {
@@ -103,53 +93,27 @@ final class SchemaCombinatorValidation {
         return !off && UnsupportedSchemaKeywords.isUsed(schema, keyword);
     }
 
-    private static void requireDeclared(
-            JsonNode rules,
-            JsonNode schema,
-            String schemaPath,
-            String path,
-            FieldErrors fieldErrors) {
+    private static void requireDeclared(Field rules, Field schema) {
         for (String list : LISTS) {
-            JsonNode alternatives = rules.path(list);
-            for (int i = 0; i < alternatives.size(); i++) {
-                String place = path + "." + list + "[" + i + "]";
-                requireChildrenDeclared(
-                        alternatives.get(i), schema, schemaPath, place, fieldErrors);
-            }
+            rules.get(list).items().forEach(each -> requireChildrenDeclared(each, schema));
         }
-        if (rules.path("not").isObject()) {
-            requireChildrenDeclared(
-                    rules.get("not"), schema, schemaPath, path + ".not", fieldErrors);
+        if (rules.get("not").isObject()) {
+            requireChildrenDeclared(rules.get("not"), schema);
         }
     }
 
-    private static void requireChildrenDeclared(
-            JsonNode rules,
-            JsonNode schema,
-            String schemaPath,
-            String path,
-            FieldErrors fieldErrors) {
-        if (schema instanceof MissingNode) {
-            fieldErrors.required(schemaPath, "because it is defined in " + path);
+    private static void requireChildrenDeclared(Field rules, Field schema) {
+        if (schema.value().isMissingNode()) {
+            schema.required("because it is defined in " + rules.path());
             return;
         }
-        requireDeclared(rules, schema, schemaPath, path, fieldErrors);
-        if (rules.path("items").isObject()) {
-            requireChildrenDeclared(
-                    rules.get("items"),
-                    schema.path("items"),
-                    schemaPath + ".items",
-                    path + ".items",
-                    fieldErrors);
+        requireDeclared(rules, schema);
+        if (rules.get("items").isObject()) {
+            requireChildrenDeclared(rules.get("items"), schema.get("items"));
         }
-        for (Map.Entry<String, JsonNode> entry : rules.path("properties").properties()) {
-            String place = ".properties[" + entry.getKey() + "]";
+        for (String name : rules.get("properties").keys()) {
             requireChildrenDeclared(
-                    entry.getValue(),
-                    schema.path("properties").path(entry.getKey()),
-                    schemaPath + place,
-                    path + place,
-                    fieldErrors);
+                    rules.get("properties").key(name), schema.get("properties").key(name));
         }
     }
 }

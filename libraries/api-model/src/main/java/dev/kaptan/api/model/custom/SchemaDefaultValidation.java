@@ -9,8 +9,8 @@ import dev.kaptan.api.model.custom.value.StructuralSchema;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.rule.CelRuleValidator;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,17 +26,14 @@ import java.util.function.UnaryOperator;
  */
 final class SchemaDefaultValidation {
 
-    private final FieldErrors fieldErrors = new FieldErrors();
     private final ValidationRuleCompiler rules;
 
     private SchemaDefaultValidation(ValidationRuleCompiler rules) {
         this.rules = rules;
     }
 
-    static List<Cause> validate(JsonNode schema, String path, ValidationRuleCompiler rules) {
-        var defaults = new SchemaDefaultValidation(rules);
-        defaults.validateSchema(schema, path, true, null);
-        return defaults.fieldErrors.causes();
+    static void validate(Field schema, ValidationRuleCompiler rules) {
+        new SchemaDefaultValidation(rules).validateSchema(schema, true, null);
     }
 
     /**
@@ -44,28 +41,21 @@ final class SchemaDefaultValidation {
      *     around a value
      */
     private void validateSchema(
-            JsonNode schema,
-            String path,
-            boolean root,
-            @Nullable UnaryOperator<JsonNode> inResource) {
-        if (schema.hasNonNull("default")) {
-            validateDefault(schema, path + ".default", root, inResource);
+            Field schema, boolean root, @Nullable UnaryOperator<JsonNode> inResource) {
+        if (schema.has("default")) {
+            validateDefault(schema.value(), schema.get("default"), root, inResource);
         }
-        if (schema.path("items").isObject()) {
+        if (schema.get("items").isObject()) {
             validateSchema(
                     schema.get("items"),
-                    path + ".items",
                     false,
                     inResource == null ? null : item -> inResource.apply(Json.array().add(item)));
         }
-        boolean resource = root || schema.path("x-kubernetes-embedded-resource").asBoolean(false);
-        schema.path("properties")
-                .forEachEntry((name, property) ->
-                        validateSchema(
-                                property,
-                                path + ".properties[" + name + "]",
-                                false,
-                                inResource(name, resource, inResource)));
+        boolean resource = root || schema.get("x-kubernetes-embedded-resource").flag();
+        Field properties = schema.get("properties");
+        for (String name : properties.keys()) {
+            validateSchema(properties.key(name), false, inResource(name, resource, inResource));
+        }
     }
 
     private static @Nullable UnaryOperator<JsonNode> inResource(
@@ -82,42 +72,39 @@ final class SchemaDefaultValidation {
 
     private void validateDefault(
             JsonNode json,
-            String field,
+            Field field,
             boolean root,
             @Nullable UnaryOperator<JsonNode> inResource) {
-        JsonNode value = json.get("default");
+        JsonNode value = field.value();
         StructuralSchema schema =
                 root ? StructuralSchema.of(json).asResource() : StructuralSchema.of(json);
         if (inResource == null
                 && !StructuralPruning.pruneUnknown(schema, value.deepCopy()).isEmpty()) {
-            fieldErrors.invalidValue(
-                    field, ErrorValueFormatter.format(value), "must not have unknown fields");
+            field.invalidValue(ErrorValueFormatter.format(value), "must not have unknown fields");
         }
-        int before = fieldErrors.size();
+        int before = field.errorCount();
         if (inResource == null) {
-            fieldErrors.addAll(EmbeddedResourceValidation.validate(schema, value, field));
+            EmbeddedResourceValidation.validate(schema, field);
         } else {
-            validateMetadata(inResource.apply(value), value, field);
+            validateMetadata(Field.of(inResource.apply(value)), field);
         }
-        if (fieldErrors.size() == before) {
-            fieldErrors.addAll(ListUniquenessValidation.validate(schema, value, field));
-            fieldErrors.addAll(SchemaValueValidator.validate(schema, value, null, field));
+        if (field.errorCount() == before) {
+            ListUniquenessValidation.validate(schema, field);
+            field.addAll(SchemaValueValidator.validate(schema, value, null, field.path()));
         }
-        if (fieldErrors.size() == before
+        if (field.errorCount() == before
                 && !json.findValues("x-kubernetes-validations").isEmpty()) {
-            validateCelRules(json, value, field);
+            validateCelRules(json, field);
         }
     }
 
-    private void validateMetadata(JsonNode resource, JsonNode value, String field) {
-        List<Cause> causes =
-                EmbeddedResourceValidation.validate(
-                        StructuralSchema.of(Json.object()).asResource(), resource, "");
-        if (!causes.isEmpty()) {
-            Cause first = causes.getFirst();
-            fieldErrors.invalidValue(
-                    field,
-                    ErrorValueFormatter.format(value),
+    private static void validateMetadata(Field resource, Field field) {
+        EmbeddedResourceValidation.validate(
+                StructuralSchema.of(Json.object()).asResource(), resource);
+        if (resource.hasErrors()) {
+            Cause first = resource.causes().getFirst();
+            field.invalidValue(
+                    ErrorValueFormatter.format(field.value()),
                     "must result in valid metadata: " + first.field() + ": " + first.message());
         }
     }
@@ -126,15 +113,15 @@ final class SchemaDefaultValidation {
      * Evaluates the CEL rules on a default, as a new value and as an unchanged one. Wraps it in an
      * object because the evaluator needs one.
      */
-    private void validateCelRules(JsonNode schema, JsonNode value, String field) {
+    private void validateCelRules(JsonNode schema, Field field) {
         ObjectNode whole = Json.object().put("type", "object");
         whole.putObject("properties").set("value", schema);
-        ObjectNode object = Json.object().set("value", value);
+        ObjectNode object = Json.object().set("value", field.value());
         CelRuleValidator validator = rules.compile(whole);
         List<Cause> causes = validator.check(object, null).causes();
         for (Cause cause : causes.isEmpty() ? validator.check(object, object).causes() : causes) {
             String place = cause.field().replaceFirst("^value", "");
-            fieldErrors.addAll(List.of(new Cause(cause.reason(), cause.message(), field + place)));
+            field.addAll(List.of(new Cause(cause.reason(), cause.message(), field.path() + place)));
         }
     }
 }

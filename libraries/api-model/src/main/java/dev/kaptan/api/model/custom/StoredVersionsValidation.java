@@ -1,48 +1,35 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
+import java.util.HashSet;
 
 /**
  * Validates a CRD's {@code status.storedVersions}: every stored version must remain in the spec.
  */
 final class StoredVersionsValidation {
 
-    private static final String FIELD = "status.storedVersions";
-
     private StoredVersionsValidation() {}
 
-    static void validate(ObjectNode crd, FieldErrors fieldErrors) {
-        JsonNode stored = Json.at(crd, "status", "storedVersions");
+    static void validate(Field crd) {
+        Field stored = crd.get("status", "storedVersions");
         if (stored.isEmpty()) {
-            fieldErrors.invalidValue(FIELD, "null", "must have at least one stored version");
+            stored.invalidValue("null", "must have at least one stored version");
             return;
         }
-        List<ObjectNode> versions = Json.objectsAt(crd, "spec", "versions");
-        for (ObjectNode version : versions) {
-            String name = version.path("name").asString("");
-            if (version.path("storage").asBoolean(false) && !has(stored, name)) {
-                fieldErrors.invalidValue(
-                        FIELD,
-                        ErrorValueFormatter.format(stored),
+        var names = new HashSet<String>();
+        for (Field version : crd.get("spec", "versions").items()) {
+            String name = version.get("name").text();
+            names.add(name);
+            if (version.get("storage").flag() && !stored.texts().contains(name)) {
+                stored.invalidValue(
+                        ErrorValueFormatter.format(stored.value()),
                         "must have the storage version " + name);
             }
         }
-        for (int i = 0; i < stored.size(); i++) {
-            String name = stored.get(i).asString("");
-            if (versions.stream().noneMatch(each -> each.path("name").asString("").equals(name))) {
-                fieldErrors.invalid(FIELD + "[" + i + "]", name, "must appear in spec.versions");
-            }
+        for (Field name : stored.items()) {
+            name.invalidIf(!names.contains(name.text()), "must appear in spec.versions");
         }
-    }
-
-    private static boolean has(JsonNode names, String name) {
-        return names.valueStream().anyMatch(each -> each.asString("").equals(name));
     }
 }

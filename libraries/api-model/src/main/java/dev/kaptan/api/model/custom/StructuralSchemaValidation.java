@@ -2,9 +2,8 @@ package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.value.Re2Patterns;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.helpers.GoStrings;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 
@@ -19,6 +18,9 @@ import java.util.Map;
  * declared outside them.
  */
 final class StructuralSchemaValidation {
+
+    private static final String EMBEDDED = "x-kubernetes-embedded-resource";
+    private static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
 
     private static final JsonNode INT_OR_STRING =
             Json.parse("[{\"type\": \"integer\"}, {\"type\": \"string\"}]");
@@ -38,150 +40,103 @@ final class StructuralSchemaValidation {
         }
     }
 
-    private final FieldErrors fieldErrors = new FieldErrors();
-
     private StructuralSchemaValidation() {}
 
     /** Validates that a schema is structural, and returns the errors sorted by field path. */
-    static List<Cause> validate(JsonNode schema, String path) {
-        var rules = new StructuralSchemaValidation();
-        rules.validateNode(schema, SchemaLevel.ROOT, path);
-        SchemaCombinatorValidation.requireDeclared(schema, path, rules.fieldErrors);
-        return rules.fieldErrors.causes().stream()
+    static List<Cause> validate(Field root) {
+        Field schema = root.detached();
+        validateNode(schema, SchemaLevel.ROOT);
+        SchemaCombinatorValidation.requireDeclared(schema);
+        return schema.causes().stream()
                 .sorted(Comparator.comparing(cause -> cause.field() + ": " + cause.message()))
                 .toList();
     }
 
-    private static boolean flag(JsonNode schema, String name) {
-        return schema.path(name).asBoolean(false);
-    }
-
-    private void validateNode(JsonNode schema, SchemaLevel level, String path) {
-        String type = schema.path("type").asString("");
-        JsonNode items = schema.path("items");
+    private static void validateNode(Field schema, SchemaLevel level) {
+        Field items = schema.get("items");
         if (items.isObject()) {
-            validateNode(items, SchemaLevel.ITEM, path + ".items");
-        } else if (type.equals("array")) {
-            fieldErrors.required(path + ".items", "must be specified");
+            validateNode(items, SchemaLevel.ITEM);
+        } else {
+            items.requiredIf(schema.get("type").is("array"), "must be specified");
         }
-        for (Map.Entry<String, JsonNode> entry : schema.path("properties").properties()) {
-            validateNode(
-                    entry.getValue(),
-                    SchemaLevel.FIELD,
-                    path + ".properties[" + entry.getKey() + "]");
-        }
-        validateAdditionalProperties(schema, level, path);
-        validateExtensions(schema, path);
-        validateCombinators(schema, path);
-        validateType(schema, type, level, path);
-        if (level == SchemaLevel.ROOT || flag(schema, "x-kubernetes-embedded-resource")) {
-            validateResourceFields(schema.path("properties"), level, path);
+        Field properties = schema.get("properties");
+        properties.keys().forEach(name -> validateNode(properties.key(name), SchemaLevel.FIELD));
+        validateAdditionalProperties(schema, level);
+        validateExtensions(schema);
+        SchemaCombinatorValidation.validate(
+                schema,
+                schema.get("anyOf").value().equals(INT_OR_STRING),
+                schema.get("allOf").item(0).get("anyOf").value().equals(INT_OR_STRING));
+        validatePattern(schema.get("pattern"));
+        validateType(schema, level);
+        if (level == SchemaLevel.ROOT || schema.get(EMBEDDED).flag()) {
+            validateResourceFields(properties, level);
         }
     }
 
-    private void validateAdditionalProperties(JsonNode schema, SchemaLevel level, String path) {
-        JsonNode values = schema.path("additionalProperties");
-        String field = path + ".additionalProperties";
-        if (values.isMissingNode() || values.isNull()) {
-            return;
-        }
-        if (level == SchemaLevel.ROOT) {
-            fieldErrors.forbidden(field, "must not be used at the root");
-        }
-        if (flag(schema, "x-kubernetes-embedded-resource")) {
-            fieldErrors.forbidden(
-                    field, "must not be used if x-kubernetes-embedded-resource is set");
+    private static void validateAdditionalProperties(Field schema, SchemaLevel level) {
+        Field values = schema.get("additionalProperties");
+        if (values.isSet()) {
+            values.forbiddenIf(level == SchemaLevel.ROOT, "must not be used at the root");
+            values.forbiddenIf(
+                    schema.get(EMBEDDED).flag(),
+                    "must not be used if x-kubernetes-embedded-resource is set");
         }
         if (values.isObject()) {
-            validateNode(values, SchemaLevel.FIELD, field);
+            validateNode(values, SchemaLevel.FIELD);
         }
     }
 
-    private void validateExtensions(JsonNode schema, String path) {
-        if (flag(schema, "x-kubernetes-int-or-string")) {
-            for (String other :
-                    List.of(
-                            "x-kubernetes-preserve-unknown-fields",
-                            "x-kubernetes-embedded-resource")) {
-                if (flag(schema, other)) {
-                    fieldErrors.invalidValue(
-                            path + "." + other,
-                            "true",
-                            "must be false if x-kubernetes-int-or-string is true");
-                }
+    private static void validateExtensions(Field schema) {
+        Field preserve = schema.get(PRESERVE);
+        Field embedded = schema.get(EMBEDDED);
+        if (schema.get("x-kubernetes-int-or-string").flag()) {
+            for (Field other : List.of(preserve, embedded)) {
+                other.invalidIf(
+                        other.flag(), "must be false if x-kubernetes-int-or-string is true");
             }
         }
-        if (flag(schema, "x-kubernetes-embedded-resource")
-                && !flag(schema, "x-kubernetes-preserve-unknown-fields")
-                && schema.path("properties").isEmpty()) {
-            fieldErrors.required(
-                    path + ".properties",
-                    "must not be empty if x-kubernetes-embedded-resource is true without"
-                            + " x-kubernetes-preserve-unknown-fields");
+        if (embedded.flag() && !preserve.flag()) {
+            schema.get("properties")
+                    .require(
+                            "must not be empty if x-kubernetes-embedded-resource is true without"
+                                    + " x-kubernetes-preserve-unknown-fields");
         }
     }
 
-    /**
-     * Validates {@code anyOf} and the other combinators, exempting the two standard int-or-string
-     * patterns.
-     */
-    private void validateCombinators(JsonNode schema, String path) {
-        boolean any = schema.path("anyOf").equals(INT_OR_STRING);
-        boolean first = schema.path("allOf").path(0).path("anyOf").equals(INT_OR_STRING);
-        SchemaCombinatorValidation.validate(schema, any, first, path, fieldErrors);
-        validatePattern(schema, path, fieldErrors);
-    }
-
-    static void validatePattern(JsonNode schema, String path, FieldErrors fieldErrors) {
-        String pattern = schema.path("pattern").asString("");
+    static void validatePattern(Field pattern) {
         try {
-            Re2Patterns.compile(pattern);
+            Re2Patterns.compile(pattern.text());
         } catch (IllegalArgumentException e) {
-            fieldErrors.invalid(
-                    path + ".pattern",
-                    pattern,
-                    "must be a valid regular expression, but isn't: " + e.getMessage());
+            pattern.invalid("must be a valid regular expression, but isn't: " + e.getMessage());
         }
     }
 
-    private void validateType(JsonNode schema, String type, SchemaLevel level, String path) {
-        String field = path + ".type";
-        if (flag(schema, "x-kubernetes-embedded-resource") && !type.equals("object")) {
-            String detail = "must be object if x-kubernetes-embedded-resource is true";
-            if (type.isEmpty()) {
-                fieldErrors.required(field, detail);
-            } else {
-                fieldErrors.invalid(field, type, detail);
-            }
-        } else if (type.isEmpty()
-                && !flag(schema, "x-kubernetes-int-or-string")
-                && !flag(schema, "x-kubernetes-preserve-unknown-fields")) {
-            fieldErrors.required(field, level.untyped);
+    private static void validateType(Field schema, SchemaLevel level) {
+        Field type = schema.get("type");
+        if (schema.get(EMBEDDED).flag()) {
+            ListTypeValidation.requireValue(
+                    type, "object", "must be object if x-kubernetes-embedded-resource is true");
+        } else if (!schema.get("x-kubernetes-int-or-string").flag()
+                && !schema.get(PRESERVE).flag()) {
+            type.require(level.untyped);
         }
-        if (level == SchemaLevel.ROOT && !type.isEmpty() && !type.equals("object")) {
-            fieldErrors.invalid(field, type, "must be object at the root");
-        }
+        type.invalidIf(
+                level == SchemaLevel.ROOT && !type.isEmpty() && !type.is("object"),
+                "must be object at the root");
     }
 
-    private void validateResourceFields(JsonNode properties, SchemaLevel level, String path) {
-        Map<String, String> types =
-                Map.of("kind", "string", "apiVersion", "string", "metadata", "object");
-        types.forEach((name, type) -> {
-            JsonNode found = properties.path(name).path("type");
-            if (properties.has(name) && !found.asString("").equals(type)) {
-                fieldErrors.invalidValue(
-                        path + ".properties[" + name + "].type",
-                        GoStrings.quote(found.asString("")),
-                        "must be " + type);
-            }
-        });
-        JsonNode metadata = properties.path("metadata");
-        if (level == SchemaLevel.ROOT && !restrictsOnlyNames(metadata)) {
-            fieldErrors.forbidden(
-                    path + ".properties[metadata]",
-                    "must not specify anything other than name and generateName, but metadata is"
-                            + " implicitly specified");
-        }
+    private static void validateResourceFields(Field properties, SchemaLevel level) {
+        Map.of("kind", "string", "apiVersion", "string", "metadata", "object")
+                .forEach((name, type) -> {
+                    Field found = properties.key(name).get("type").or("");
+                    found.invalidIf(properties.has(name) && !found.is(type), "must be " + type);
+                });
+        Field metadata = properties.key("metadata");
+        metadata.forbiddenIf(
+                level == SchemaLevel.ROOT && !restrictsOnlyNames(metadata.value()),
+                "must not specify anything other than name and generateName, but metadata is"
+                        + " implicitly specified");
     }
 
     /**

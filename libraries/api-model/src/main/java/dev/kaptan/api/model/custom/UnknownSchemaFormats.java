@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.value.OpenApiValueFormats;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,9 +23,9 @@ final class UnknownSchemaFormats {
 
     static List<String> of(ObjectNode crd) {
         var formats = new UnknownSchemaFormats();
-        new CrdSpec(crd.path("spec"))
+        new CrdSpec(Field.of(crd).get("spec"))
                 .schemas()
-                .forEach(part -> formats.collect(part.value().path("openAPIV3Schema")));
+                .forEach(part -> formats.collect(part.value().get("openAPIV3Schema").value()));
         return List.copyOf(formats.found);
     }
 

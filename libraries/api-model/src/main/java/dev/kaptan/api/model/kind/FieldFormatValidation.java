@@ -4,12 +4,8 @@ import dev.kaptan.api.model.kind.FieldRuleTable.FieldRule;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Arrays;
 import java.util.List;
@@ -37,53 +33,37 @@ final class FieldFormatValidation {
      * Validates the formats of an object's own fields.
      *
      * @param type the full name of the object's type
-     * @param prefix the path prefix of the object's fields, such as {@code spec.}
      */
-    static void validate(String type, ObjectNode object, String prefix, FieldErrors errors) {
-        for (FieldRule field : FIELDS.of(type)) {
-            JsonNode value = object.path(field.name());
-            if (!value.isMissingNode() && !value.isNull()) {
-                validate(field.qualifier(), value, prefix + field.name(), errors);
+    static void validate(String type, Field object) {
+        for (FieldRule rule : FIELDS.of(type)) {
+            if (object.has(rule.name())) {
+                validateFormat(rule.qualifier(), object.get(rule.name()));
             }
         }
     }
 
-    private static void validate(String format, JsonNode value, String path, FieldErrors errors) {
+    private static void validateFormat(String format, Field field) {
         switch (format) {
-            case "labels" -> errors.addAll(ObjectMetaValidation.validateLabels(value, path));
-            case "pairs" -> {
-                if (value.isEmpty()) {
-                    errors.required(path, "must contain at least one key/value pair");
-                }
-            }
-
-            case "non-negative" ->
-                    ResourceNames.validateAmount("storage", new Field(value, path, errors));
-            case "object" -> new Field(value, path, errors).requireObjectIfSet();
-            case "selector" -> LabelSelectorValidation.validate(value, path, errors);
-            case "volume-mode" -> validateVolumeMode(value.asString(""), path, errors);
-            default -> validateString(format, value.asString(""), path, errors);
+            case "labels" -> ObjectMetaValidation.validateLabels(field);
+            case "pairs" -> field.require("must contain at least one key/value pair");
+            case "non-negative" -> ResourceNames.validateAmount("storage", field);
+            case "object" -> field.requireObjectIfSet();
+            case "selector" -> LabelSelectorValidation.validate(field);
+            case "volume-mode" -> field.requireOneOf("Block", "Filesystem");
+            default -> validateString(format, field);
         }
     }
 
-    private static void validateVolumeMode(String mode, String path, FieldErrors errors) {
-        List<String> modes = List.of("Block", "Filesystem");
-        if (!modes.contains(mode)) {
-            errors.notSupported(path, mode, modes);
-        }
-    }
-
-    private static void validateString(
-            String format, String value, String path, FieldErrors errors) {
+    private static void validateString(String format, Field field) {
         boolean alsoEmpty = format.endsWith("!");
-        if (value.isEmpty() && !alsoEmpty) {
+        if (field.text().isEmpty() && !alsoEmpty) {
             return;
         }
-        if (format.equals("driver") && value.length() > MAX_DRIVER_NAME_LENGTH) {
-            errors.tooLong(path, MAX_DRIVER_NAME_LENGTH);
+        if (format.equals("driver")) {
+            field.limitLength(MAX_DRIVER_NAME_LENGTH);
         }
         String name = alsoEmpty ? format.substring(0, format.length() - 1) : format;
-        errors.invalid(path, value, formatErrors(name, value));
+        field.check(value -> formatErrors(name, value));
     }
 
     private static List<String> formatErrors(String format, String value) {

@@ -1,12 +1,6 @@
 package dev.kaptan.api.model.kind;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
@@ -22,15 +16,10 @@ public record ImmutableFieldsStrategy(List<String> paths) implements KindStrateg
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        var errors = new FieldErrors();
+    public void validateUpdate(Field object, Field old) {
         for (String path : paths) {
             String[] names = path.split("\\.");
-            JsonNode value = Json.at(object, names);
-            if (!SemanticEquality.isEqual(value, Json.at(old, names))) {
-                errors.immutable(path, value.isString() ? value.asString() : value);
-            }
+            object.get(names).requireUnchanged(old.get(names));
         }
-        return errors.causes();
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.kind;
 
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,17 +62,15 @@ public interface KindStrategy {
         return false;
     }
 
-    default List<Cause> validateCreate(ObjectNode object) {
-        return List.of();
+    /** Reports the errors of a new object to {@code object}. */
+    default void validateCreate(Field object) {}
+
+    /** Reports the errors of an update. Those that the old object also has are later omitted. */
+    default void validateUpdate(Field object, Field old) {
+        validateCreate(object);
     }
 
-    default List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return List.of();
-    }
-
-    default List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
-        return List.of();
-    }
+    default void validateStatusUpdate(Field object, Field old) {}
 
     /**
      * Converts a validated object to its canonical stored form. Modifies {@code object}. Not called

@@ -6,8 +6,8 @@ import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.schema.EnumValidation;
 import dev.kaptan.api.model.schema.SchemaDefaulting;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,16 +46,22 @@ public final class ObjectValidation {
     }
 
     /** Validates a new object whose defaults, name and namespace are already set. */
-    public static List<Cause> validateCreate(Kind kind, ObjectNode object) {
-        var errors = new FieldErrors();
+    public static List<Cause> validateCreate(Kind kind, ObjectNode json) {
+        Field object = Field.of(json);
         ObjectMetaValidation.validateCreate(
-                object, kind.namespaced(), kind.strategy()::validateName, errors);
-        checkFinalizers(kind, object, errors);
-        List<Cause> own = kind.strategy().validateCreate(object);
-        checkSchema(kind, object, null, own, errors, warnings -> {});
-        errors.addAll(own);
-        checkRequired(kind, object, null, errors);
-        return errors.causes();
+                object, kind.namespaced(), kind.strategy()::validateName);
+        checkFinalizers(kind, object);
+        List<Cause> own = createErrors(kind, json);
+        checkSchema(kind, object, null, own, warnings -> {});
+        object.addAll(own);
+        checkRequired(kind, object, null);
+        return object.causes();
+    }
+
+    private static List<Cause> createErrors(Kind kind, ObjectNode json) {
+        Field object = Field.of(json);
+        kind.strategy().validateCreate(object);
+        return object.causes();
     }
 
     /** Validates an updated object and discards the warnings. */
@@ -68,31 +74,31 @@ public final class ObjectValidation {
      * warn}.
      */
     public static List<Cause> validateUpdate(
-            Kind kind, ObjectNode object, ObjectNode old, Consumer<List<String>> warn) {
-        var errors = new FieldErrors();
-        ObjectMetaValidation.validateUpdate(object, old, errors);
-        if (!Json.text(object, "metadata", "generateName")
-                .equals(Json.text(old, "metadata", "generateName"))) {
-            ObjectMetaValidation.validateGenerateName(
-                    object.path("metadata"), kind.strategy()::validateName, errors);
+            Kind kind, ObjectNode json, ObjectNode old, Consumer<List<String>> warn) {
+        Field object = Field.of(json);
+        ObjectMetaValidation.validateUpdate(object, Field.of(old));
+        Field prefix = object.get("metadata", "generateName");
+        if (!prefix.is(Json.text(old, "metadata", "generateName"))) {
+            ObjectMetaValidation.validateGenerateName(prefix, kind.strategy()::validateName);
         }
-        checkFinalizers(kind, object, errors);
-        List<Cause> own = newErrors(kind, kind.strategy().validateUpdate(object, old), old);
-        checkSchema(kind, object, old, own, errors, warn);
-        errors.addAll(own);
-        checkRequired(kind, object, old, errors);
-        return errors.causes();
+        checkFinalizers(kind, object);
+        List<Cause> own = newErrors(kind, json, old);
+        checkSchema(kind, object, old, own, warn);
+        object.addAll(own);
+        checkRequired(kind, object, old);
+        return object.causes();
     }
 
     /**
      * Omits the errors that the stored object also has, so that an object that predates a
      * validation rule can still be updated and deleted.
      */
-    private static List<Cause> newErrors(Kind kind, List<Cause> causes, ObjectNode old) {
-        if (causes.isEmpty() || kind.strategy().customSchema() != null) {
-            return causes;
-        }
-        return without(causes, kind.strategy().validateCreate(old));
+    private static List<Cause> newErrors(Kind kind, ObjectNode json, ObjectNode old) {
+        Field object = Field.of(json);
+        kind.strategy().validateUpdate(object, Field.of(old));
+        return !object.hasErrors() || kind.strategy().customSchema() != null
+                ? object.causes()
+                : without(object.causes(), createErrors(kind, old));
     }
 
     /**
@@ -100,36 +106,37 @@ public final class ObjectValidation {
      * warn}.
      */
     public static List<Cause> validateStatusUpdate(
-            Kind kind, ObjectNode object, ObjectNode old, Consumer<List<String>> warn) {
-        var errors = new FieldErrors();
-        ObjectMetaValidation.validateUpdate(object, old, errors);
-        checkFinalizers(kind, object, errors);
+            Kind kind, ObjectNode json, ObjectNode old, Consumer<List<String>> warn) {
+        Field object = Field.of(json);
+        ObjectMetaValidation.validateUpdate(object, Field.of(old));
+        checkFinalizers(kind, object);
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules != null) {
-            report(rules.checkStatus(object, old), errors, warn);
+            report(rules.checkStatus(json, old), object, warn);
         }
-        errors.addAll(kind.strategy().validateStatusUpdate(object, old));
-        return errors.causes();
+        Field own = object.detached();
+        kind.strategy().validateStatusUpdate(own, Field.of(old));
+        object.addAll(own.causes());
+        return object.causes();
     }
 
-    private static void checkFinalizers(Kind kind, ObjectNode object, FieldErrors errors) {
+    private static void checkFinalizers(Kind kind, Field object) {
         if (kind.strategy().requiresQualifiedFinalizers()
                 && !GROUPS_WITH_ANY_FINALIZERS.contains(kind.group())) {
-            ObjectMetaValidation.requireQualifiedFinalizers(object, errors);
+            ObjectMetaValidation.requireQualifiedFinalizers(object);
         }
     }
 
-    private static void checkRequired(
-            Kind kind, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+    private static void checkRequired(Kind kind, Field object, @Nullable ObjectNode old) {
         if (kind.strategy().customSchema() == null) {
-            RequiredFieldValidation.validate(kind.schema(), object, old, errors);
+            RequiredFieldValidation.validate(kind.schema(), object, old);
         }
     }
 
-    private static List<Cause> enumErrors(Kind kind, ObjectNode object) {
-        var errors = new FieldErrors();
-        EnumValidation.validate(object, kind.schema(), errors);
-        return errors.causes();
+    private static List<Cause> enumErrors(Kind kind, ObjectNode json) {
+        Field object = Field.of(json);
+        EnumValidation.validate(object, kind.schema());
+        return object.causes();
     }
 
     /** Returns the causes that are not in {@code known}. */
@@ -138,9 +145,8 @@ public final class ObjectValidation {
         return causes.stream().filter(cause -> !old.contains(cause)).toList();
     }
 
-    private static void report(
-            ValidationResult result, FieldErrors errors, Consumer<List<String>> warn) {
-        errors.addAll(result.causes());
+    private static void report(ValidationResult result, Field object, Consumer<List<String>> warn) {
+        object.addAll(result.causes());
         warn.accept(result.warnings());
     }
 
@@ -150,35 +156,34 @@ public final class ObjectValidation {
      */
     private static void checkSchema(
             Kind kind,
-            ObjectNode object,
+            Field object,
             @Nullable ObjectNode old,
             List<Cause> own,
-            FieldErrors errors,
             Consumer<List<String>> warn) {
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules == null) {
             Set<String> reported = own.stream().map(Cause::message).collect(Collectors.toSet());
             List<Cause> unknown =
-                    enumErrors(kind, object).stream()
+                    enumErrors(kind, object.object()).stream()
                             .filter(cause -> !reported.contains(cause.message()))
                             .toList();
-            errors.addAll(
+            object.addAll(
                     old == null || unknown.isEmpty()
                             ? unknown
                             : without(unknown, enumErrors(kind, old)));
         } else {
-            report(rules.check(object, old), errors, warn);
+            report(rules.check(object.object(), old), object, warn);
         }
     }
 
     /** Validates an update through a subresource that has its own strategy. */
     public static List<Cause> validateSubresource(
-            Kind kind, SubresourceStrategy strategy, ObjectNode object, ObjectNode old) {
-        var errors = new FieldErrors();
-        ObjectMetaValidation.validateUpdate(object, old, errors);
-        checkFinalizers(kind, object, errors);
-        errors.addAll(without(enumErrors(kind, object), enumErrors(kind, old)));
-        errors.addAll(strategy.validate(object, old));
-        return errors.causes();
+            Kind kind, SubresourceStrategy strategy, ObjectNode json, ObjectNode old) {
+        Field object = Field.of(json);
+        ObjectMetaValidation.validateUpdate(object, Field.of(old));
+        checkFinalizers(kind, object);
+        object.addAll(without(enumErrors(kind, json), enumErrors(kind, old)));
+        strategy.validate(object, Field.of(old));
+        return object.causes();
     }
 }

@@ -3,8 +3,8 @@ package dev.kaptan.api.model.kind;
 import dev.kaptan.api.model.kind.FieldRuleTable.FieldRule;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.schema.Schema;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +26,6 @@ final class RequiredFieldValidation {
     /** The maximum number of errors to report, because removing duplicates takes quadratic time. */
     private static final int MAX_COMPARED = 100;
 
-    private final FieldErrors errors = new FieldErrors();
-
     private RequiredFieldValidation() {}
 
     /** Returns the required fields, such as {@code io.k8s.api.core.v1.HostAlias.ip}. */
@@ -39,16 +37,15 @@ final class RequiredFieldValidation {
      * Adds an error for each missing field, unless its path already has an error or the old object
      * lacks the field too.
      */
-    static void validate(
-            Schema schema, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
-        List<Cause> missing = missing(schema, object);
+    static void validate(Schema schema, Field object, @Nullable ObjectNode old) {
+        List<Cause> missing = missing(schema, object.object());
         if (missing.isEmpty()) {
             return;
         }
         List<Cause> added =
                 old == null ? missing : ObjectValidation.without(missing, missing(schema, old));
-        List<Cause> known = errors.causes().stream().limit(MAX_COMPARED).toList();
-        errors.addAll(
+        List<Cause> known = object.causes().stream().limit(MAX_COMPARED).toList();
+        object.addAll(
                 added.stream()
                         .limit(MAX_COMPARED)
                         .filter(cause -> known.stream().noneMatch(each -> overlaps(each, cause)))
@@ -60,73 +57,62 @@ final class RequiredFieldValidation {
                 || (other.field() + ".").startsWith(one.field() + ".");
     }
 
-    private static List<Cause> missing(Schema schema, ObjectNode object) {
-        var fields = new RequiredFieldValidation();
-        fields.validateObject(schema, object, "");
-        return fields.errors.causes().stream().distinct().toList();
+    private static List<Cause> missing(Schema schema, ObjectNode json) {
+        Field object = Field.of(json);
+        validateObject(schema, object);
+        return object.causes().stream().distinct().toList();
     }
 
-    private void validateValue(@Nullable Schema schema, JsonNode value, String path) {
-        if (schema == null) {
-            return;
-        }
-        if (value instanceof ObjectNode object) {
-            validateObject(schema, object, path);
-        } else if (value.isArray()) {
-            for (int i = 0; i < value.size(); i++) {
-                validateValue(schema.items(), value.get(i), path + "[" + i + "]");
-            }
+    private static void validateValue(@Nullable Schema schema, Field field) {
+        if (schema != null && field.isObject()) {
+            validateObject(schema, field);
+        } else if (schema != null) {
+            field.items().forEach(item -> validateValue(schema.items(), item));
         }
     }
 
-    private void validateObject(Schema schema, ObjectNode object, String path) {
-        String prefix = path.isEmpty() ? "" : path + ".";
-        for (FieldRule field : FIELDS.of(schema.definition())) {
-            JsonNode value = object.path(field.name());
-            boolean empty = value.isContainer() ? value.isEmpty() : value.asString("").isEmpty();
-            if (empty && !value.isObject()) {
-                reportMissing(field, schema.property(field.name()), prefix + field.name());
+    private static void validateObject(Schema schema, Field object) {
+        for (FieldRule rule : FIELDS.of(schema.definition())) {
+            Field field = object.get(rule.name());
+            if (field.isEmpty() && !field.isObject()) {
+                reportMissing(rule, schema.property(rule.name()), field);
             }
         }
-        FieldFormatValidation.validate(schema.definition(), object, prefix, errors);
-        for (Map.Entry<String, JsonNode> entry : object.properties()) {
+        FieldFormatValidation.validate(schema.definition(), object);
+        for (Map.Entry<String, JsonNode> entry : object.value().properties()) {
             if (entry.getValue().isContainer()) {
-                String name = entry.getKey();
-                Schema property = schema.property(name);
+                Schema property = schema.property(entry.getKey());
                 if (property != null) {
-                    validateValue(property, entry.getValue(), prefix + name);
+                    validateValue(property, object.get(entry.getKey()));
                 } else {
-                    validateValue(
-                            schema.additionalProperties(),
-                            entry.getValue(),
-                            path + "[" + name + "]");
+                    validateValue(schema.additionalProperties(), object.key(entry.getKey()));
                 }
             }
         }
     }
 
-    private void reportMissing(FieldRule field, @Nullable Schema schema, String path) {
-        switch (field.qualifier()) {
-            case "label-key" -> errors.invalid(path, "", NameValidation.qualifiedName(""));
-            case "pairs" -> errors.required(path, "must contain at least one key/value pair");
-            case "subdomain" -> errors.invalid(path, "", NameValidation.dnsSubdomain(""));
-            case "label" -> errors.invalid(path, "", NameValidation.dnsLabel(""));
-            case "operator" -> errors.invalid(path, "", "not a valid selector operator");
+    private static void reportMissing(FieldRule rule, @Nullable Schema schema, Field field) {
+        switch (rule.qualifier()) {
+            case "label-key" -> field.check(NameValidation::qualifiedName);
+            case "pairs" -> field.required("must contain at least one key/value pair");
+            case "subdomain" -> field.check(NameValidation::dnsSubdomain);
+            case "label" -> field.check(NameValidation::dnsLabel);
+            case "operator" -> field.invalid("", "not a valid selector operator");
             case "driver" -> {
-                errors.required(path);
-                errors.invalid(path, "", NameValidation.dnsSubdomain(""));
+                field.required("");
+                field.check(NameValidation::dnsSubdomain);
             }
-            case "enumerated" -> reportMissingEnum(schema, path);
-            default -> errors.required(path);
+            case "enumerated" -> reportMissingEnum(schema, field);
+            default -> field.required("");
         }
     }
 
-    private void reportMissingEnum(@Nullable Schema schema, String path) {
+    private static void reportMissingEnum(@Nullable Schema schema, Field field) {
         List<JsonNode> allowed = schema == null ? List.of() : schema.enumeration();
         if (allowed.isEmpty()) {
-            errors.required(path);
+            field.required("");
         } else {
-            errors.notSupported(path, "", allowed.stream().map(JsonNode::asString).toList());
+            field.notSupported("\"\"", allowed.stream().map(JsonNode::asString).sorted().toList());
         }
     }
 }

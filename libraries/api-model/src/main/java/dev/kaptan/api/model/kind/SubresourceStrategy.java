@@ -1,10 +1,8 @@
 package dev.kaptan.api.model.kind;
 
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /**
  * The strategy for a subresource that returns the whole object but accepts changes to only part of
@@ -15,7 +13,5 @@ public interface SubresourceStrategy {
     /** Restores the fields that the subresource may not change. Modifies {@code object}. */
     void prepare(ObjectNode object, ObjectNode old);
 
-    default List<Cause> validate(ObjectNode object, ObjectNode old) {
-        return List.of();
-    }
+    default void validate(Field object, Field old) {}
 }

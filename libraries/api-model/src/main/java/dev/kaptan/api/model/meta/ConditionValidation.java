@@ -1,10 +1,7 @@
 package dev.kaptan.api.model.meta;
 
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,8 +14,7 @@ public final class ConditionValidation {
 
     private ConditionValidation() {}
 
-    public static void validate(JsonNode list, String path, FieldErrors errors) {
-        var conditions = new Field(list, path, errors);
+    public static void validate(Field conditions) {
         conditions.requireUnique(condition -> condition.get("type"));
         for (Field condition : conditions.items()) {
             condition.get("type").check(NameValidation::qualifiedName);

@@ -1,18 +1,15 @@
 package dev.kaptan.api.model.meta;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Validates object metadata as upstream does. */
 public final class ObjectMetaValidation {
@@ -26,42 +23,22 @@ public final class ObjectMetaValidation {
 
     /** Validates the metadata of a new object whose name is already set. */
     public static void validateCreate(
-            ObjectNode object,
-            boolean namespaced,
-            Function<String, List<String>> nameRule,
-            FieldErrors errors) {
-        JsonNode metadata = object.path("metadata");
-        validateName(metadata, nameRule, errors);
-        String namespace = metadata.path("namespace").asString("");
-        if (!namespaced && !namespace.isEmpty()) {
-            errors.forbidden("metadata.namespace", "not allowed on this type");
-        } else if (namespaced && namespace.isEmpty()) {
-            errors.required("metadata.namespace");
-        } else if (namespaced) {
-            errors.invalid("metadata.namespace", namespace, NameValidation.dnsLabel(namespace));
-        }
-        validateCommon(metadata, errors);
-    }
-
-    private static void validateName(
-            JsonNode metadata, Function<String, List<String>> nameRule, FieldErrors errors) {
-        validateGenerateName(metadata, nameRule, errors);
-        String name = metadata.path("name").asString("");
-        if (name.isEmpty()) {
-            errors.required("metadata.name", "name or generateName is required");
+            Field object, boolean namespaced, Function<String, List<String>> nameRule) {
+        Field metadata = object.get("metadata");
+        validateGenerateName(metadata.get("generateName"), nameRule);
+        metadata.get("name").checkRequired(nameRule, "name or generateName is required");
+        Field namespace = metadata.get("namespace");
+        if (namespaced) {
+            namespace.checkRequired(NameValidation::dnsLabel);
         } else {
-            errors.invalid("metadata.name", name, nameRule.apply(name));
+            namespace.forbiddenIf(!namespace.isEmpty(), "not allowed on this type");
         }
+        validateCommon(metadata);
     }
 
     /** Validates {@code generateName}, if it is set, as the prefix of a name. */
-    public static void validateGenerateName(
-            JsonNode metadata, Function<String, List<String>> nameRule, FieldErrors errors) {
-        String prefix = metadata.path("generateName").asString("");
-        if (!prefix.isEmpty()) {
-            errors.invalid(
-                    "metadata.generateName", prefix, nameRule.apply(withoutTrailingDash(prefix)));
-        }
+    public static void validateGenerateName(Field prefix, Function<String, List<String>> nameRule) {
+        prefix.checkIfNotEmpty(text -> nameRule.apply(withoutTrailingDash(text)));
     }
 
     /** Replaces two characters, as upstream does, so that a name of the maximum length fits. */
@@ -71,56 +48,42 @@ public final class ObjectMetaValidation {
                 : prefix;
     }
 
-    private static void validateCommon(JsonNode metadata, FieldErrors errors) {
-        errors.addAll(validateLabels(metadata.path("labels"), "metadata.labels"));
-        validateAnnotations(
-                new Field(metadata.path("annotations"), "metadata.annotations", errors));
-        errors.requireNonNegative("metadata.generation", metadata.path("generation").asLong(0));
-        OwnerReferenceValidation.validate(metadata.path("ownerReferences"), errors);
-        validateFinalizers(metadata.path("finalizers"), errors);
-        int i = 0;
-        for (JsonNode entry : metadata.path("managedFields")) {
-            if (entry.path("manager").asString("").length() > MAX_FIELD_MANAGER_LENGTH) {
-                errors.tooLong(
-                        "metadata.managedFields[" + i + "].manager", MAX_FIELD_MANAGER_LENGTH);
+    private static void validateCommon(Field metadata) {
+        validateLabels(metadata.get("labels"));
+        validateAnnotations(metadata.get("annotations"));
+        metadata.get("generation").requireNonNegative();
+        OwnerReferenceValidation.validate(metadata.get("ownerReferences"));
+        validateFinalizers(metadata.get("finalizers"));
+        for (Field entry : metadata.get("managedFields").items()) {
+            if (entry.get("manager").text().length() > MAX_FIELD_MANAGER_LENGTH) {
+                entry.get("manager").tooLong(MAX_FIELD_MANAGER_LENGTH);
             }
-            i++;
         }
     }
 
     /** Validates the keys and values of a label map. */
-    public static List<Cause> validateLabels(JsonNode labels, String path) {
-        var errors = new FieldErrors();
-        for (Map.Entry<String, JsonNode> label : labels.properties()) {
-            errors.invalid(path, label.getKey(), NameValidation.qualifiedName(label.getKey()));
-            String value = label.getValue().asString("");
-            errors.invalid(path, value, NameValidation.labelValue(value));
+    public static void validateLabels(Field labels) {
+        for (Map.Entry<String, JsonNode> label : labels.value().properties()) {
+            labels.check(label.getKey(), NameValidation::qualifiedName);
+            labels.check(label.getValue().asString(""), NameValidation::labelValue);
         }
-        return errors.causes();
     }
 
     /** Validates the keys and the total size of annotations. */
     public static void validateAnnotations(Field annotations) {
         for (String key : annotations.keys()) {
-            annotations
-                    .errors()
-                    .invalid(
-                            annotations.path(),
-                            key,
-                            NameValidation.qualifiedName(key.toLowerCase(Locale.ROOT)));
+            annotations.check(
+                    key, text -> NameValidation.qualifiedName(text.toLowerCase(Locale.ROOT)));
         }
         if (!annotationsFit(annotations.value())) {
-            annotations.errors().tooLong(annotations.path(), MAX_ANNOTATION_BYTES);
+            annotations.tooLong(MAX_ANNOTATION_BYTES);
         }
     }
 
     /** Validates the metadata of a template, which may have only labels and annotations. */
     public static void validateTemplate(Field metadata) {
         validateAnnotations(metadata.get("annotations"));
-        metadata.errors()
-                .addAll(
-                        validateLabels(
-                                metadata.get("labels").value(), metadata.get("labels").path()));
+        validateLabels(metadata.get("labels"));
         metadata.keys().stream()
                 .filter(name -> !name.equals("labels") && !name.equals("annotations"))
                 .forEach(name -> metadata.get(name).forbidden("cannot be set"));
@@ -135,28 +98,24 @@ public final class ObjectMetaValidation {
         return size <= MAX_ANNOTATION_BYTES;
     }
 
-    private static void validateFinalizers(JsonNode finalizers, FieldErrors errors) {
-        for (JsonNode finalizer : finalizers) {
-            String name = finalizer.asString("");
-            errors.invalid("metadata.finalizers", name, NameValidation.qualifiedName(name));
-        }
-        if (Json.strings(finalizers).containsAll(List.of("orphan", "foregroundDeletion"))) {
-            errors.invalidValue(
-                    "metadata.finalizers",
-                    finalizers,
-                    "finalizer orphan and foregroundDeletion cannot be both set");
-        }
+    private static void validateFinalizers(Field finalizers) {
+        List<String> names = finalizers.texts();
+        names.forEach(name -> finalizers.check(name, NameValidation::qualifiedName));
+        finalizers.invalidIf(
+                names.contains("orphan") && names.contains("foregroundDeletion"),
+                "finalizer orphan and foregroundDeletion cannot be both set");
     }
 
     /**
      * Rejects finalizer names that are neither standard nor domain-qualified. Custom resources get
      * only a warning instead.
      */
-    public static void requireQualifiedFinalizers(ObjectNode object, FieldErrors errors) {
-        new Field(object, "", errors)
-                .get("metadata", "finalizers").items().stream()
-                        .filter(name -> !name.text().contains("/"))
-                        .forEach(name -> name.check(ObjectMetaValidation::qualifiedFinalizer));
+    public static void requireQualifiedFinalizers(Field object) {
+        for (Field name : object.get("metadata", "finalizers").items()) {
+            if (!name.text().contains("/")) {
+                name.check(ObjectMetaValidation::qualifiedFinalizer);
+            }
+        }
     }
 
     /** Returns the errors of a finalizer name that must be standard or domain-qualified. */
@@ -170,12 +129,11 @@ public final class ObjectMetaValidation {
     }
 
     /** Validates the metadata of an updated object. */
-    public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        JsonNode metadata = object.path("metadata");
-        validateCommon(metadata, errors);
-        String prefix = metadata.path("generateName").asString("");
-        errors.invalid("metadata.generateName", prefix, NameValidation.pathSegment(prefix + "a"));
-        for (String field :
+    public static void validateUpdate(Field object, Field old) {
+        Field metadata = object.get("metadata");
+        validateCommon(metadata);
+        metadata.get("generateName").check(prefix -> NameValidation.pathSegment(prefix + "a"));
+        for (String name :
                 List.of(
                         "name",
                         "namespace",
@@ -183,35 +141,26 @@ public final class ObjectMetaValidation {
                         "creationTimestamp",
                         "deletionTimestamp",
                         "deletionGracePeriodSeconds")) {
-            String before = Json.text(old, "metadata", field);
-            String after = metadata.path(field).asString("");
-            if (!before.equals(after) && !after.isEmpty()) {
-                errors.immutable("metadata." + field, after);
+            Field field = metadata.get(name);
+            if (!field.isEmpty() && !old.get("metadata", name).is(field.text())) {
+                field.invalid(field.text(), "field is immutable");
             }
         }
-        validateNoNewFinalizers(metadata, old.path("metadata"), errors);
+        if (old.get("metadata").has("deletionTimestamp")) {
+            validateNoNewFinalizers(
+                    metadata.get("finalizers"), old.get("metadata", "finalizers").texts());
+        }
     }
 
-    private static void validateNoNewFinalizers(
-            JsonNode metadata, JsonNode old, FieldErrors errors) {
-        if (old.path("deletionTimestamp").isMissingNode()) {
-            return;
-        }
-        List<String> before = Json.strings(old.path("finalizers"));
-        List<String> added =
-                Json.strings(metadata.path("finalizers")).stream()
+    private static void validateNoNewFinalizers(Field finalizers, List<String> before) {
+        String added =
+                finalizers.texts().stream()
                         .filter(name -> !before.contains(name))
-                        .toList();
-        if (!added.isEmpty()) {
-            errors.forbidden(
-                    "metadata.finalizers",
-                    "no new finalizers can be added if the object is being deleted, found new finalizers []string{%s}"
-                            .formatted(
-                                    String.join(
-                                            ", ",
-                                            added.stream()
-                                                    .map(name -> "\"" + name + "\"")
-                                                    .toList())));
-        }
+                        .map(name -> "\"" + name + "\"")
+                        .collect(Collectors.joining(", "));
+        finalizers.forbiddenIf(
+                !added.isEmpty(),
+                "no new finalizers can be added if the object is being deleted, found new finalizers []string{%s}"
+                        .formatted(added));
     }
 }

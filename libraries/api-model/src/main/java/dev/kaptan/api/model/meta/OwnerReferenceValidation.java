@@ -1,27 +1,22 @@
 package dev.kaptan.api.model.meta;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
+import java.util.List;
 
 /** Validates owner references as upstream does. */
 final class OwnerReferenceValidation {
 
-    private static final String PATH = "metadata.ownerReferences";
-
     private OwnerReferenceValidation() {}
 
-    static void validate(JsonNode owners, FieldErrors errors) {
+    static void validate(Field owners) {
         String controller = "";
-        for (JsonNode owner : owners) {
-            validateReference(owner, errors);
-            if (owner.path("controller").asBoolean(false)) {
-                String name =
-                        owner.path("kind").asString("") + "/" + owner.path("name").asString("");
+        for (Field owner : owners.items()) {
+            validateReference(owner.reportedAt(owners));
+            if (owner.get("controller").flag()) {
+                String name = owner.get("kind").text() + "/" + owner.get("name").text();
                 if (!controller.isEmpty()) {
-                    errors.invalidValue(
-                            PATH,
-                            owners,
+                    owners.invalid(
                             "Only one reference can have Controller set to true. Found \"true\" in references for %s and %s"
                                     .formatted(controller, name));
                 }
@@ -30,21 +25,16 @@ final class OwnerReferenceValidation {
         }
     }
 
-    private static void validateReference(JsonNode owner, FieldErrors errors) {
-        if (!owner.path("apiVersion").asString("").matches("([^/]*/)?[^/]+")) {
-            errors.invalid(PATH + ".apiVersion", "", "version must not be empty");
+    private static void validateReference(Field owner) {
+        Field version = owner.get("apiVersion");
+        if (!version.text().matches("([^/]*/)?[^/]+")) {
+            version.invalid("", "version must not be empty");
         }
-        for (String field : new String[] {"kind", "name", "uid"}) {
-            if (owner.path(field).asString("").isEmpty()) {
-                errors.invalid(PATH + "." + field, "", "must not be empty");
-            }
+        for (String name : List.of("kind", "name", "uid")) {
+            owner.get(name).or("").invalidIf(owner.get(name).isEmpty(), "must not be empty");
         }
-        if (owner.path("kind").asString("").equals("Event")
-                && owner.path("apiVersion").asString("").equals("v1")) {
-            errors.invalidValue(
-                    PATH,
-                    "\"v1, Kind=Event\"",
-                    "/v1, Kind=Event is disallowed from being an owner");
+        if (owner.get("kind").is("Event") && version.is("v1")) {
+            owner.invalid("v1, Kind=Event", "/v1, Kind=Event is disallowed from being an owner");
         }
     }
 }

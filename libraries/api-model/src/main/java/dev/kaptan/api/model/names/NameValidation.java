@@ -2,6 +2,7 @@ package dev.kaptan.api.model.names;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -101,6 +102,16 @@ public final class NameValidation {
                     "X-Header-Name");
 
     private NameValidation() {}
+
+    /** Returns the errors of a kind's name: a DNS-1035 label in mixed case. */
+    public static List<String> kind(String name) {
+        List<String> wrong = dns1035Label(name.toLowerCase(Locale.ROOT));
+        return wrong.isEmpty()
+                ? wrong
+                : List.of(
+                        "may have mixed case, but should otherwise match: "
+                                + String.join(",", wrong));
+    }
 
     private record NameFormat(int maxLength, String unit, Pattern pattern, String text) {
         NameFormat(int maxLength, String unit, String pattern, String text, String... examples) {

@@ -105,7 +105,7 @@ public final class ResourceNames {
     public static void validateList(Field list, Function<String, List<String>> nameRule) {
         for (String name : list.keys()) {
             Field amount = list.key(name);
-            list.errors().invalid(amount.path(), name, nameRule.apply(name));
+            amount.check(name, nameRule);
             validateAmount(name, amount);
         }
     }

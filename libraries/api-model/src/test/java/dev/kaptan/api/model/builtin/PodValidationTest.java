@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 class PodValidationTest {
@@ -242,7 +245,7 @@ class PodValidationTest {
         now.set(
                 "status",
                 SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
-        assertThat(SampleObjects.kindOf(now).strategy().validateStatusUpdate(now, old).toString())
+        assertThat(statusErrors(now, old).toString())
                 .contains("may not be transitioned to non-terminated state");
     }
 
@@ -271,7 +274,7 @@ class PodValidationTest {
         now.set(
                 "status",
                 SampleObjects.tree("containerStatuses: [{name: c, state: {running: {}}}]"));
-        assertThat(SampleObjects.kindOf(now).strategy().validateStatusUpdate(now, old)).isEmpty();
+        assertThat(statusErrors(now, old)).isEmpty();
     }
 
     @Test
@@ -327,5 +330,11 @@ class PodValidationTest {
             policies.addObject();
         }
         assertThat(SampleObjects.validationErrors(pod)).isNotEmpty();
+    }
+
+    private static List<Cause> statusErrors(ObjectNode now, ObjectNode old) {
+        Field pod = Field.of(now);
+        SampleObjects.kindOf(now).strategy().validateStatusUpdate(pod, Field.of(old));
+        return pod.causes();
     }
 }

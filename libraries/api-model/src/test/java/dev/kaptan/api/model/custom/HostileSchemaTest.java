@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,9 @@ class HostileSchemaTest {
     }
 
     private static List<Cause> causes(JsonNode spec) {
-        return CRD_VALIDATOR.validateCreate(crd(spec));
+        Field crd = Field.of(crd(spec));
+        CRD_VALIDATOR.validateCreate(crd);
+        return crd.causes();
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -38,12 +39,15 @@ class UpstreamCrdValidationTest {
         ObjectNode definition = (ObjectNode) row.path("crd").deepCopy();
         rules.applyDefaults(definition);
         rules.recordStorageVersion(definition);
-        assertThat(rules.validateCreate(definition))
-                .containsExactlyInAnyOrderElementsOf(expected(row));
+        Field created = Field.of(definition);
+        rules.validateCreate(created);
+        assertThat(created.causes()).containsExactlyInAnyOrderElementsOf(expected(row));
         if (row.path("code").asInt() == 201) {
             assertThat(rules.warnings(definition, null)).isEqualTo(warnings(row));
             assertThat(rules.warnings(definition, definition)).isEmpty();
-            assertThat(rules.validateUpdate(definition, definition)).isEmpty();
+            Field updated = Field.of(definition);
+            rules.validateUpdate(updated, Field.of(definition));
+            assertThat(updated.causes()).isEmpty();
         }
     }
 

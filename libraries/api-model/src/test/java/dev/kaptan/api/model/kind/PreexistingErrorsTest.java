@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.SampleObjects;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.validation.Field;
 
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,8 @@ class PreexistingErrorsTest {
                 SampleObjects.kind("v1", "Pod")
                         .strategy()
                         .subresourceStrategy("ephemeralcontainers");
-        assertThat(Objects.requireNonNull(part).validate(debugged, old)).isEmpty();
+        Field pod = Field.of(debugged);
+        Objects.requireNonNull(part).validate(pod, Field.of(old));
+        assertThat(pod.causes()).isEmpty();
     }
 }

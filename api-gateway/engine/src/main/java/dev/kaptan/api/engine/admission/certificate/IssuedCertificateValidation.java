@@ -1,14 +1,11 @@
 package dev.kaptan.api.engine.admission.certificate;
 
 import dev.kaptan.api.model.builtin.cluster.PodCertificateRequestStrategy;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
 
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.jspecify.annotations.Nullable;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -20,9 +17,8 @@ import java.util.function.Predicate;
  * Validates the certificate and the times that a signer writes to a PodCertificateRequest, with
  * upstream's messages.
  */
-record IssuedCertificateValidation(ObjectNode request, FieldErrors errors) {
+record IssuedCertificateValidation(Field request) {
 
-    private static final String CHAIN = "status.certificateChain";
     private static final int MAX_CHAIN_BYTES = 100 * 1024;
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
     private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
@@ -34,7 +30,7 @@ record IssuedCertificateValidation(ObjectNode request, FieldErrors errors) {
         }
         if (!requestedKey.equals(
                 SubjectPublicKeyInfo.getInstance(leaf.getPublicKey().getEncoded()))) {
-            rejectChain("leaf certificate was not issued to the requested public key");
+            chain().invalid("leaf certificate was not issued to the requested public key");
         }
         Instant notBefore = leaf.getNotBefore().toInstant();
         Instant notAfter = leaf.getNotAfter().toInstant();
@@ -51,7 +47,7 @@ record IssuedCertificateValidation(ObjectNode request, FieldErrors errors) {
                 "beginRefreshAt",
                 time -> !time.isBefore(notBefore.plus(REFRESH_MARGIN)),
                 "must be at least 10 minutes after status.notBefore");
-        if (errors.isEmpty()) {
+        if (!request.hasErrors()) {
             requireTime(
                     "beginRefreshAt",
                     time -> !time.isAfter(notAfter.minus(REFRESH_MARGIN)),
@@ -65,57 +61,49 @@ record IssuedCertificateValidation(ObjectNode request, FieldErrors errors) {
 
     /** Returns the first certificate, or null if the chain is invalid. */
     private @Nullable X509Certificate leaf() {
-        if (chain().length() > MAX_CHAIN_BYTES) {
-            errors.tooLong(CHAIN, MAX_CHAIN_BYTES);
+        chain().limitLength(MAX_CHAIN_BYTES);
+        if (request.hasErrors()) {
             return null;
         }
-        List<PemBlock> blocks = PemBlock.parseAll(chain());
+        List<PemBlock> blocks = PemBlock.parseAll(chain().text());
         if (blocks.isEmpty()) {
-            rejectChain("issued certificate chain must contain at least one certificate");
+            chain().or("")
+                    .invalid("issued certificate chain must contain at least one certificate");
         }
-        for (int i = 0; i < blocks.size() && errors.isEmpty(); i++) {
+        for (int i = 0; i < blocks.size() && !request.hasErrors(); i++) {
             if (!blocks.get(i).type().equals(PemBlock.CERTIFICATE)) {
-                rejectChain(
-                        "issued certificate chain must consist entirely of CERTIFICATE PEM blocks");
+                chain().invalid(
+                                "issued certificate chain must consist entirely of CERTIFICATE PEM"
+                                        + " blocks");
             } else if (blocks.get(i).certificate() == null) {
-                rejectChain(
-                        (i == 0 ? "leaf" : "intermediate")
-                                + " certificate does not parse as valid X.509");
+                chain().invalid(
+                                (i == 0 ? "leaf" : "intermediate")
+                                        + " certificate does not parse as valid X.509");
             }
         }
-        return errors.isEmpty() ? blocks.getFirst().certificate() : null;
+        return request.hasErrors() ? null : blocks.getFirst().certificate();
     }
 
     private void validateLifetime(Duration lifetime) {
-        long max = Json.at(request, "spec", "maxExpirationSeconds").asLong(0);
+        long max = request.get("spec", "maxExpirationSeconds").number();
         if (lifetime.toSeconds() < PodCertificateRequestStrategy.MIN_LIFETIME_SECONDS) {
-            errors.invalid(
-                    CHAIN, lifetime.toSeconds(), "leaf certificate lifetime must be >= 1 hour");
+            chain().invalidValue(
+                            lifetime.toSeconds(), "leaf certificate lifetime must be >= 1 hour");
         } else if (lifetime.toSeconds() > max) {
-            errors.invalid(
-                    CHAIN,
-                    lifetime.toSeconds(),
-                    "leaf certificate lifetime must be <= spec.maxExpirationSeconds (%d)"
-                            .formatted(max));
+            chain().invalidValue(
+                            lifetime.toSeconds(),
+                            "leaf certificate lifetime must be <= spec.maxExpirationSeconds (%d)"
+                                    .formatted(max));
         }
     }
 
     private void requireTime(String field, Predicate<Instant> valid, String otherwise) {
-        String text = Json.text(request, "status", field);
-        if (text.isEmpty()) {
-            errors.required(
-                    "status." + field,
-                    "must be present and consistent with the issued certificate");
-        } else if (!valid.test(Instant.parse(text))) {
-            errors.invalid("status." + field, text, otherwise);
-        }
+        Field time = request.get("status", field);
+        time.require("must be present and consistent with the issued certificate");
+        time.invalidIf(!time.isEmpty() && !valid.test(Instant.parse(time.text())), otherwise);
     }
 
-    private String chain() {
-        return Json.text(request, "status", "certificateChain");
-    }
-
-    private void rejectChain(String detail) {
-        errors.invalid(CHAIN, chain(), detail);
+    private Field chain() {
+        return request.get("status", "certificateChain");
     }
 }

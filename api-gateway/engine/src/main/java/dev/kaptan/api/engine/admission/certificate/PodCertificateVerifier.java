@@ -5,7 +5,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
@@ -18,6 +18,7 @@ import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
@@ -32,7 +33,6 @@ import java.util.Set;
  */
 public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
 
-    private static final String STUB = "spec.stubPKCS10Request";
     private static final int MAX_STUB_BYTES = 10 * 1024;
     private static final String ED25519 = "1.3.101.112";
 
@@ -58,43 +58,43 @@ public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
                 || !kind.group().equals(SignerPermissionChecker.GROUP)) {
             return;
         }
-        var errors = new FieldErrors();
+        Field root = Field.of(object);
         ObjectNode old = request.oldObject();
         if (old == null) {
-            validateKey(object, errors);
+            validateKey(root);
         } else if (!SemanticEquality.isEqual(object.path("status"), old.path("status"))) {
-            validateResponse(request.user(), object, errors);
+            validateResponse(request.user(), root);
         }
-        if (!errors.isEmpty()) {
-            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), errors.causes());
+        if (root.hasErrors()) {
+            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), root.causes());
         }
     }
 
-    private static byte[] stub(ObjectNode request) {
+    private static byte[] stub(JsonNode request) {
         return Base64.getMimeDecoder().decode(Json.text(request, "spec", "stubPKCS10Request"));
     }
 
-    private static SubjectPublicKeyInfo key(ObjectNode request) {
+    private static SubjectPublicKeyInfo key(JsonNode request) {
         String pem = PemBlock.of("CERTIFICATE REQUEST", stub(request)).text();
         return CertificateRequest.parse(pem.getBytes(StandardCharsets.US_ASCII)).publicKey();
     }
 
-    private static void validateKey(ObjectNode request, FieldErrors errors) {
-        int size = stub(request).length;
+    private static void validateKey(Field request) {
+        Field stub = request.get("spec", "stubPKCS10Request");
+        int size = stub(request.value()).length;
         if (size == 0) {
-            errors.required(STUB);
+            stub.required("");
         } else if (size > MAX_STUB_BYTES) {
-            errors.tooLong(STUB, MAX_STUB_BYTES);
+            stub.tooLong(MAX_STUB_BYTES);
         } else {
             try {
-                if (!isSupported(key(request))) {
-                    errors.invalidWithoutValue(
-                            STUB,
+                if (!isSupported(key(request.value()))) {
+                    stub.invalidWithoutValue(
                             "the key must be RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521 or"
                                     + " ED25519");
                 }
             } catch (MalformedCsrException | IOException invalid) {
-                errors.invalidWithoutValue(STUB, String.valueOf(invalid.getMessage()));
+                stub.invalidWithoutValue(String.valueOf(invalid.getMessage()));
             }
         }
     }
@@ -109,16 +109,15 @@ public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
                 || CURVES.contains(String.valueOf(algorithm.getParameters()));
     }
 
-    private void validateResponse(User user, ObjectNode request, FieldErrors errors) {
-        String signer = Json.text(request, "spec", "signerName");
-        if (!permissions.allows(user, "sign", signer)) {
-            errors.forbidden(
-                    "spec.signerName",
+    private void validateResponse(User user, Field request) {
+        Field signer = request.get("spec", "signerName");
+        if (!permissions.allows(user, "sign", signer.text())) {
+            signer.forbidden(
                     "User \"%s\" is not permitted to \"sign\" for signer \"%s\""
-                            .formatted(user.name(), signer));
-        } else if (request.at("/status/conditions/0/type").asString("").equals("Issued")) {
-            new IssuedCertificateValidation(request, errors)
-                    .validate(key(request), clock.instant());
+                            .formatted(user.name(), signer.text()));
+        } else if (request.get("status", "conditions").item(0).get("type").is("Issued")) {
+            new IssuedCertificateValidation(request)
+                    .validate(key(request.value()), clock.instant());
         }
     }
 }

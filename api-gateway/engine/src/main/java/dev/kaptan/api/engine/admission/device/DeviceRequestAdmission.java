@@ -5,7 +5,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
 import dev.kaptan.cel.device.DeviceSelector;
 import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
@@ -44,18 +44,17 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
                 || !request.subresource().isEmpty()) {
             return;
         }
-        var errors = new FieldErrors();
-        JsonNode spec = request.requireObject().path("spec");
+        Field spec = Field.of(request.requireObject()).get("spec");
         switch (kind.plural()) {
-            case "deviceclasses" -> deviceClass(request, spec, errors);
-            case "resourceclaims" -> claim(request, spec, "spec", errors);
-            case "resourceclaimtemplates" -> claim(request, spec.path("spec"), "spec.spec", errors);
+            case "deviceclasses" -> deviceClass(request, spec);
+            case "resourceclaims" -> claim(request, spec);
+            case "resourceclaimtemplates" -> claim(request, spec.get("spec"));
             default -> {
                 // Other kinds contain no device selectors.
             }
         }
-        if (!errors.isEmpty()) {
-            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), errors.causes());
+        if (spec.hasErrors()) {
+            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), spec.causes());
         }
     }
 
@@ -63,40 +62,37 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
      * Validates a DeviceClass's extended resource, and its selectors unless the update leaves them
      * unchanged.
      */
-    private static void deviceClass(
-            AdmissionAttributes request, JsonNode spec, FieldErrors errors) {
+    private static void deviceClass(AdmissionRequest request, Field spec) {
         ObjectNode old = request.oldObject();
-        if (old == null || !Json.at(old, "spec", "selectors").equals(spec.path("selectors"))) {
-            selectors(spec, "spec", errors);
+        if (old == null
+                || !Json.at(old, "spec", "selectors").equals(spec.get("selectors").value())) {
+            selectors(spec);
         }
-        String resource = Json.text(spec, "extendedResourceName");
-        if (spec.has("extendedResourceName") && !ResourceNames.isExtended(resource)) {
-            errors.invalid(
-                    "spec.extendedResourceName",
-                    resource,
-                    "must be a valid extended resource name");
-        }
+        Field resource = spec.get("extendedResourceName");
+        resource.invalidIf(
+                resource.isSet() && !ResourceNames.isExtended(resource.text()),
+                "must be a valid extended resource name");
     }
 
     /** Validates a new claim's device requests. Updates cannot change the spec. */
-    private void claim(
-            AdmissionAttributes request, JsonNode spec, String path, FieldErrors errors) {
+    private void claim(AdmissionRequest request, Field spec) {
         if (request.oldObject() != null) {
             return;
         }
-        List<ObjectNode> requests = Json.objectsAt(spec, "devices", "requests");
+        List<Field> requests = spec.get("devices", "requests").items();
         boolean admin = false;
         for (int i = 0; i < requests.size(); i++) {
-            String place = path + ".devices.requests[" + i + "]";
-            JsonNode exactly = requests.get(i).path("exactly");
-            selectors(exactly, place + ".exactly", errors);
-            List<ObjectNode> alternatives = Json.objectsAt(requests.get(i), "firstAvailable");
-            for (int j = 0; j < alternatives.size(); j++) {
-                selectors(alternatives.get(j), place + ".firstAvailable[" + j + "]", errors);
-            }
-            if (!admin && exactly.path("adminAccess").asBoolean(false)) {
+            Field exactly = requests.get(i).get("exactly");
+            selectors(exactly);
+            requests.get(i)
+                    .get("firstAvailable")
+                    .items()
+                    .forEach(DeviceRequestAdmission::selectors);
+            if (!admin && exactly.get("adminAccess").flag()) {
                 admin = true;
-                requireAdminAccessLabel(request.namespace(), i, errors);
+                requireAdminAccessLabel(
+                        request.namespace(),
+                        spec.reportedAt("spec.devices.requests").item(i).get("adminAccess"));
             }
         }
     }
@@ -105,40 +101,34 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
      * Requires the Namespace label that allows admin access. As in upstream, the error uses the
      * ResourceClaim field path even for templates.
      */
-    private void requireAdminAccessLabel(String namespace, int index, FieldErrors errors) {
+    private void requireAdminAccessLabel(String namespace, Field adminAccess) {
         JsonNode labels = namespaces.labels(namespaces.key("", namespace));
-        if (!labels.path(ADMIN).asString("").equals("true")) {
-            errors.forbidden(
-                    "spec.devices.requests[" + index + "].adminAccess",
-                    "admin access to devices requires the `"
-                            + ADMIN
-                            + ": true` label on the containing namespace");
-        }
+        adminAccess.forbiddenIf(
+                !Json.text(labels, ADMIN).equals("true"),
+                "admin access to devices requires the `"
+                        + ADMIN
+                        + ": true` label on the containing namespace");
     }
 
-    private static void selectors(JsonNode holder, String path, FieldErrors errors) {
-        List<ObjectNode> selectors = Json.objectsAt(holder, "selectors");
-        for (int i = 0; i < selectors.size(); i++) {
-            if (selectors.get(i).has("cel")) {
-                expression(
-                        Json.text(selectors.get(i), "cel", "expression"),
-                        path + ".selectors[" + i + "].cel.expression",
-                        errors);
+    private static void selectors(Field holder) {
+        for (Field selector : holder.get("selectors").items()) {
+            if (selector.has("cel")) {
+                expression(selector.get("cel", "expression"));
             }
         }
     }
 
-    private static void expression(String expression, String path, FieldErrors errors) {
-        if (expression.length() > MAX_EXPRESSION_LENGTH) {
-            errors.tooLong(path, MAX_EXPRESSION_LENGTH);
+    private static void expression(Field expression) {
+        if (expression.text().length() > MAX_EXPRESSION_LENGTH) {
+            expression.tooLong(MAX_EXPRESSION_LENGTH);
             return;
         }
         try {
-            if (DeviceSelector.compile(expression).exceedsCostLimit()) {
-                errors.forbidden(path, "too complex, exceeds cost limit");
-            }
+            expression.forbiddenIf(
+                    DeviceSelector.compile(expression.text()).exceedsCostLimit(),
+                    "too complex, exceeds cost limit");
         } catch (DeviceSelectorException failure) {
-            errors.invalid(path, expression, String.valueOf(failure.getMessage()));
+            expression.or("").invalid(String.valueOf(failure.getMessage()));
         }
     }
 }

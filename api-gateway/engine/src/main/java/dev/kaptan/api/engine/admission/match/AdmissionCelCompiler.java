@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.match;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.cel.library.AuthorizationCheck;
 import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.CompileException;
@@ -15,11 +15,7 @@ import java.util.Map;
 /** Compiles admission CEL expressions and collects their errors. */
 public final class AdmissionCelCompiler {
 
-    private final FieldErrors errors;
-
-    public AdmissionCelCompiler(FieldErrors errors) {
-        this.errors = errors;
-    }
+    private AdmissionCelCompiler() {}
 
     /**
      * Returns an environment with the variables of {@link AdmissionMatchContext#values} and
@@ -48,34 +44,33 @@ public final class AdmissionCelCompiler {
     }
 
     /** Compiles a boolean expression; returns null if it is invalid. */
-    public @Nullable CelProgram compileBoolean(
-            ExpressionEnvironment environment, String text, String path) {
-        return compileTyped("bool", environment, text, path);
+    public static @Nullable CelProgram compileBoolean(
+            ExpressionEnvironment environment, Field expression) {
+        return compileTyped("bool", environment, expression);
     }
 
     /** Compiles an expression of the given type; returns null if it is invalid. */
-    public @Nullable CelProgram compileTyped(
-            String type, ExpressionEnvironment environment, String text, String path) {
-        CelProgram program = compile(environment, text, path);
+    public static @Nullable CelProgram compileTyped(
+            String type, ExpressionEnvironment environment, Field expression) {
+        CelProgram program = compile(environment, expression);
         if (program != null && !program.resultType().equals(type)) {
-            errors.invalid(
-                    path, text, "must evaluate to " + type + " but got " + program.resultType());
+            expression.invalid("must evaluate to " + type + " but got " + program.resultType());
             return null;
         }
         return program;
     }
 
     /** Compiles an expression of any type; returns null if it does not compile. */
-    public @Nullable CelProgram compile(
-            ExpressionEnvironment environment, String text, String path) {
-        if (text.isBlank()) {
-            errors.required(path, "expression is not specified");
+    public static @Nullable CelProgram compile(
+            ExpressionEnvironment environment, Field expression) {
+        if (expression.text().isBlank()) {
+            expression.required("expression is not specified");
             return null;
         }
         try {
-            return environment.compile(text);
+            return environment.compile(expression.text());
         } catch (CompileException e) {
-            errors.invalid(path, text, String.valueOf(e.getMessage()));
+            expression.invalid(String.valueOf(e.getMessage()));
             return null;
         }
     }

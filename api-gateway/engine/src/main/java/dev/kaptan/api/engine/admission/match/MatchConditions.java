@@ -1,14 +1,11 @@
 package dev.kaptan.api.engine.admission.match;
 
-import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.value.CelException;
 
 import org.jspecify.annotations.Nullable;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,20 +25,15 @@ public final class MatchConditions {
      * Compiles the match conditions.
      *
      * @param owner the object that has the {@code matchConditions} field
-     * @param path the owner's field path; may be empty
      */
-    public static MatchConditions read(
-            JsonNode owner,
-            String path,
-            ExpressionEnvironment environment,
-            AdmissionCelCompiler celCompiler) {
+    public static MatchConditions read(Field owner, ExpressionEnvironment environment) {
         var conditions = new ArrayList<MatchCondition>();
-        String list = path.isEmpty() ? "matchConditions" : path + ".matchConditions";
-        for (ObjectNode json : Json.objectsAt(owner, "matchConditions")) {
-            String text = Json.text(json, "expression");
-            String place = "%s[%d].expression".formatted(list, conditions.size());
+        for (Field condition : owner.get("matchConditions").items()) {
+            Field expression = condition.get("expression");
             conditions.add(
-                    new MatchCondition(text, celCompiler.compileBoolean(environment, text, place)));
+                    new MatchCondition(
+                            expression.text(),
+                            AdmissionCelCompiler.compileBoolean(environment, expression)));
         }
         return new MatchConditions(conditions);
     }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.admission.podsecurity;
 
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +26,12 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
         if (labels.isEmpty()) {
             return new PodSecurityLabels(defaults, List.of());
         }
-        var errors = new FieldErrors();
+        Field field = Field.of(labels, "metadata.labels");
         LevelVersion enforce =
-                mode("enforce", labels, defaults.enforce(), PodSecurityLevel.RESTRICTED, errors);
-        boolean wrongLevel = errors.causes().stream().anyMatch(PodSecurityLabels::isEnforceLevel);
-        LevelVersion audit =
-                mode("audit", labels, defaults.audit(), PodSecurityLevel.PRIVILEGED, errors);
-        LevelVersion warn =
-                mode("warn", labels, defaults.warn(), PodSecurityLevel.PRIVILEGED, errors);
+                mode("enforce", field, defaults.enforce(), PodSecurityLevel.RESTRICTED);
+        boolean wrongLevel = field.causes().stream().anyMatch(PodSecurityLabels::isEnforceLevel);
+        LevelVersion audit = mode("audit", field, defaults.audit(), PodSecurityLevel.PRIVILEGED);
+        LevelVersion warn = mode("warn", field, defaults.warn(), PodSecurityLevel.PRIVILEGED);
         boolean warnsAsEnforced =
                 labels.has(PREFIX + "enforce")
                         && !wrongLevel
@@ -42,7 +40,7 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
         if (warnsAsEnforced) {
             warn = labels.has(PREFIX + "warn-version") ? warn.with(enforce.level()) : enforce;
         }
-        return new PodSecurityLabels(new NamespacePolicy(enforce, audit, warn), errors.causes());
+        return new PodSecurityLabels(new NamespacePolicy(enforce, audit, warn), field.causes());
     }
 
     private static boolean isEnforceLevel(Cause cause) {
@@ -50,33 +48,19 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
     }
 
     private static LevelVersion mode(
-            String mode,
-            JsonNode labels,
-            LevelVersion defaultLevel,
-            PodSecurityLevel fallback,
-            FieldErrors errors) {
+            String mode, Field labels, LevelVersion defaultLevel, PodSecurityLevel fallback) {
         LevelVersion found = defaultLevel;
-        JsonNode level = labels.path(PREFIX + mode);
-        if (level.isString()) {
-            PodSecurityLevel known = level(level.asString());
-            if (known == null) {
-                errors.invalid(
-                        path(mode),
-                        level.asString(),
-                        "must be one of privileged, baseline, restricted");
-            }
+        Field level = labels.key(PREFIX + mode);
+        if (level.isSet()) {
+            PodSecurityLevel known = level(level.text());
+            level.invalidIf(known == null, "must be one of privileged, baseline, restricted");
             found = found.with(known == null ? fallback : known);
         }
-        JsonNode version = labels.path(PREFIX + mode + "-version");
-        if (version.isString()) {
-            boolean known = LevelVersion.isVersion(version.asString());
-            if (!known) {
-                errors.invalid(
-                        path(mode + "-version"),
-                        version.asString(),
-                        "must be \"latest\" or \"v1.x\"");
-            }
-            found = found.with(known ? version.asString() : LevelVersion.LATEST);
+        Field version = labels.key(PREFIX + mode + "-version");
+        if (version.isSet()) {
+            boolean known = LevelVersion.isVersion(version.text());
+            version.invalidIf(!known, "must be \"latest\" or \"v1.x\"");
+            found = found.with(known ? version.text() : LevelVersion.LATEST);
         }
         return found;
     }
@@ -88,10 +72,6 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
             }
         }
         return null;
-    }
-
-    private static String path(String label) {
-        return "metadata.labels[" + PREFIX + label + "]";
     }
 
     /** Joins the errors as upstream writes them to the audit log. */

@@ -9,7 +9,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Provides the policies of one kind with their bindings. They are read from the watch cache, so a
@@ -50,7 +50,7 @@ final class AdmissionPolicySource<P> {
     private final ResourceRegistry registry;
     private final String policies;
     private final String bindings;
-    private final BiFunction<ObjectNode, FieldErrors, P> compiler;
+    private final Function<Field, P> compiler;
     private final CompilationCache<AdmissionPolicyBinding> knownBindings =
             new CompilationCache<>(AdmissionPolicyBinding::of);
     private final CompilationCache<PolicyWithMatcher<P>> knownPolicies;
@@ -66,7 +66,7 @@ final class AdmissionPolicySource<P> {
             ResourceRegistry registry,
             String plural,
             String bindings,
-            BiFunction<ObjectNode, FieldErrors, P> compiler) {
+            Function<Field, P> compiler) {
         this.registry = registry;
         this.policies = plural;
         this.bindings = bindings;
@@ -77,7 +77,7 @@ final class AdmissionPolicySource<P> {
     private PolicyWithMatcher<P> read(ObjectNode policy) {
         return new PolicyWithMatcher<>(
                 AdmissionRuleMatcher.ofPolicy(policy.path("spec").path("matchConstraints")),
-                compiler.apply(policy, new FieldErrors()));
+                compiler.apply(Field.of(policy)));
     }
 
     /** Returns whether the request targets a policy or binding. */
@@ -99,12 +99,12 @@ final class AdmissionPolicySource<P> {
                 || old != null && old.path("spec").equals(policy.path("spec"))) {
             return;
         }
-        var errors = new FieldErrors();
-        var unused = compiler.apply(policy.deepCopy(), errors);
-        if (!errors.isEmpty()) {
+        Field root = Field.of(policy.deepCopy());
+        var unused = compiler.apply(root);
+        if (root.hasErrors()) {
             var kind = request.served().kind();
             throw ApiException.invalid(
-                    kind.group(), kind.kind(), MetadataFields.name(policy), errors.causes());
+                    kind.group(), kind.kind(), MetadataFields.name(policy), root.causes());
         }
     }
 

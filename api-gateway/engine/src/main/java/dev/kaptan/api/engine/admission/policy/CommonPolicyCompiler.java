@@ -5,9 +5,8 @@ import dev.kaptan.api.engine.admission.match.MatchConditions;
 import dev.kaptan.api.engine.admission.policy.CommonPolicyParts.NamedProgram;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.cel.program.CelProgram;
-import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.type.DeclaredType;
 
 import org.jspecify.annotations.Nullable;
@@ -34,38 +33,29 @@ final class CommonPolicyCompiler {
     }
 
     private final String name;
-    private final ObjectNode spec;
-    private final AdmissionCelCompiler celCompiler;
+    private final Field spec;
     private final Map<String, DeclaredType> known = new LinkedHashMap<>();
 
-    CommonPolicyCompiler(ObjectNode policy, FieldErrors errors) {
-        this.name = MetadataFields.name(policy);
-        this.spec = Json.ensureObject(policy, "spec");
-        this.celCompiler = new AdmissionCelCompiler(errors);
-    }
-
-    AdmissionCelCompiler expressions() {
-        return celCompiler;
+    CommonPolicyCompiler(Field policy) {
+        var json = (ObjectNode) policy.value();
+        this.name = MetadataFields.name(json);
+        this.spec = policy.get("spec").with(Json.ensureObject(json, "spec"));
     }
 
     /** Compiles the match conditions and variables. Call once, before {@link #declared}. */
     CommonPolicyParts definition() {
-        ExpressionEnvironment plain = AdmissionCelCompiler.environment(parameters());
-        var conditions = MatchConditions.read(spec, "spec", plain, celCompiler);
+        var conditions = MatchConditions.read(spec, AdmissionCelCompiler.environment(parameters()));
         var variables = new ArrayList<NamedProgram>();
-        forEachElement(
-                "variables",
-                (path, variable) -> {
-                    String variableName = Json.text(variable, "name");
-                    String text = Json.text(variable, "expression");
-                    ExpressionEnvironment environment =
-                            AdmissionCelCompiler.environment(declared());
-                    CelProgram program =
-                            celCompiler.compile(environment, text, path + ".expression");
-                    variables.add(new NamedProgram(variableName, program));
-                    known.put(variableName, type(program));
-                });
-        return new CommonPolicyParts(name, spec, conditions, variables);
+        for (Field variable : spec.get("variables").items()) {
+            String variableName = variable.get("name").text();
+            CelProgram program =
+                    AdmissionCelCompiler.compile(
+                            AdmissionCelCompiler.environment(declared()),
+                            variable.get("expression"));
+            variables.add(new NamedProgram(variableName, program));
+            known.put(variableName, type(program));
+        }
+        return new CommonPolicyParts(name, (ObjectNode) spec.value(), conditions, variables);
     }
 
     /**
@@ -78,13 +68,6 @@ final class CommonPolicyCompiler {
                 : DeclaredType.DYN;
     }
 
-    void forEachElement(String list, ElementReader elementReader) {
-        int index = 0;
-        for (ObjectNode json : Json.objectsAt(spec, list)) {
-            elementReader.read("spec." + list + "[" + index++ + "]", json);
-        }
-    }
-
     /** Returns the declarations of the parameters and of all variables compiled so far. */
     Map<String, DeclaredType> declared() {
         Map<String, DeclaredType> declared = parameters();
@@ -94,7 +77,7 @@ final class CommonPolicyCompiler {
 
     private Map<String, DeclaredType> parameters() {
         var declared = new HashMap<String, DeclaredType>();
-        if (spec.path("paramKind").isObject()) {
+        if (spec.get("paramKind").isObject()) {
             declared.put("params", DeclaredType.DYN);
         }
         return declared;

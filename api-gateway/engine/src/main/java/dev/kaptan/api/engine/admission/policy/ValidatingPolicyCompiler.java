@@ -2,12 +2,9 @@ package dev.kaptan.api.engine.admission.policy;
 
 import dev.kaptan.api.engine.admission.match.AdmissionCelCompiler;
 import dev.kaptan.api.engine.admission.policy.CommonPolicyParts.NamedProgram;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.ExpressionEnvironment;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 
@@ -17,45 +14,35 @@ final class ValidatingPolicyCompiler {
     private ValidatingPolicyCompiler() {}
 
     /** Compiles a policy and adds its expression errors to {@code errors}. */
-    static ValidatingPolicy compile(ObjectNode json, FieldErrors errors) {
-        var compiler = new CommonPolicyCompiler(json, errors);
+    static ValidatingPolicy compile(Field policy) {
+        var compiler = new CommonPolicyCompiler(policy);
         CommonPolicyParts policyParts = compiler.definition();
         ExpressionEnvironment whole = AdmissionCelCompiler.environment(compiler.declared());
-        AdmissionCelCompiler celCompiler = compiler.expressions();
         var validations = new ArrayList<ValidatingPolicy.Validation>();
-        compiler.forEachElement(
-                "validations",
-                (path, each) -> validations.add(validation(path, each, whole, celCompiler)));
+        policy.get("spec", "validations")
+                .items()
+                .forEach(each -> validations.add(validation(each, whole)));
         var annotations = new ArrayList<NamedProgram>();
-        compiler.forEachElement(
-                "auditAnnotations",
-                (path, each) -> {
-                    String text = Json.text(each, "valueExpression");
-                    CelProgram program =
-                            celCompiler.compile(whole, text, path + ".valueExpression");
-                    annotations.add(new NamedProgram(Json.text(each, "key"), program));
-                });
+        for (Field each : policy.get("spec", "auditAnnotations").items()) {
+            CelProgram program = AdmissionCelCompiler.compile(whole, each.get("valueExpression"));
+            annotations.add(new NamedProgram(each.get("key").text(), program));
+        }
         return new ValidatingPolicy(policyParts, validations, annotations);
     }
 
     private static ValidatingPolicy.Validation validation(
-            String path,
-            ObjectNode json,
-            ExpressionEnvironment environment,
-            AdmissionCelCompiler celCompiler) {
-        String text = Json.text(json, "expression");
-        String message = Json.text(json, "messageExpression");
-        CelProgram messageProgram = null;
-        if (!message.isBlank()) {
-            messageProgram =
-                    celCompiler.compileTyped(
-                            "string", environment, message, path + ".messageExpression");
-        }
+            Field validation, ExpressionEnvironment environment) {
+        Field expression = validation.get("expression");
+        Field message = validation.get("messageExpression");
+        CelProgram messageProgram =
+                message.text().isBlank()
+                        ? null
+                        : AdmissionCelCompiler.compileTyped("string", environment, message);
         return new ValidatingPolicy.Validation(
-                text,
-                celCompiler.compileBoolean(environment, text, path + ".expression"),
-                Json.text(json, "message"),
+                expression.text(),
+                AdmissionCelCompiler.compileBoolean(environment, expression),
+                validation.get("message").text(),
                 messageProgram,
-                Json.text(json, "reason"));
+                validation.get("reason").text());
     }
 }

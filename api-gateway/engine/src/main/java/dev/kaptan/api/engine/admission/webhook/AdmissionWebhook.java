@@ -9,7 +9,8 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.cel.program.ExpressionEnvironment;
 import dev.kaptan.cel.value.CelException;
 
@@ -89,8 +90,7 @@ record AdmissionWebhook(
                 id,
                 Json.text(webhook, "name"),
                 AdmissionRuleMatcher.ofWebhook(webhook),
-                MatchConditions.read(
-                        webhook, "", ENVIRONMENT, new AdmissionCelCompiler(new FieldErrors())),
+                MatchConditions.read(Field.of(webhook), ENVIRONMENT),
                 webhook.path("clientConfig"),
                 Json.text(webhook, "failurePolicy").equals("Ignore"),
                 Duration.ofSeconds(webhook.path("timeoutSeconds").asLong(TIMEOUT_SECONDS)),
@@ -109,14 +109,10 @@ record AdmissionWebhook(
     }
 
     /** Validates the match conditions of a configuration's webhooks. */
-    static FieldErrors checkConditions(ObjectNode configuration) {
-        var errors = new FieldErrors();
-        var celCompiler = new AdmissionCelCompiler(errors);
-        int index = 0;
-        for (ObjectNode webhook : Json.objectsAt(configuration, "webhooks")) {
-            MatchConditions.read(webhook, "webhooks[" + index++ + "]", ENVIRONMENT, celCompiler);
-        }
-        return errors;
+    static List<Cause> checkConditions(ObjectNode configuration) {
+        Field webhooks = Field.of(configuration).get("webhooks");
+        webhooks.items().forEach(webhook -> MatchConditions.read(webhook, ENVIRONMENT));
+        return webhooks.causes();
     }
 
     /**

@@ -6,7 +6,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,10 +68,10 @@ final class WebhookConfigurationSource {
                 || isUnchanged(configuration.path("webhooks"), request.oldObject())) {
             return;
         }
-        FieldErrors errors = AdmissionWebhook.checkConditions(configuration);
+        List<Cause> errors = AdmissionWebhook.checkConditions(configuration);
         if (!errors.isEmpty()) {
             var kind = configurations.kind();
-            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), errors.causes());
+            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), errors);
         }
     }
 

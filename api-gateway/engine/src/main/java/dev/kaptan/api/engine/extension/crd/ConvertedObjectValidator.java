@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.extension.crd;
 import dev.kaptan.api.engine.webhook.WebhookCallException;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -72,10 +73,11 @@ final class ConvertedObjectValidator {
                                 .formatted(field, entry.getKey()));
             }
         }
-        var wrong =
-                field.equals("labels")
-                        ? ObjectMetaValidation.validateLabels(texts, "metadata.labels")
-                        : List.<dev.kaptan.api.model.status.Status.Cause>of();
+        Field labels = Field.of(texts, "metadata.labels");
+        if (field.equals("labels")) {
+            ObjectMetaValidation.validateLabels(labels);
+        }
+        var wrong = labels.causes();
         if (!wrong.isEmpty()) {
             throw new WebhookCallException(
                     wrong.getFirst().field() + ": " + wrong.getFirst().message());

@@ -7,7 +7,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StorageConversion;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -134,18 +134,13 @@ final class CustomResourceStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        return scale.validate(object);
+    public void validateCreate(Field object) {
+        scale.validate(object);
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return scale.validate(object);
-    }
-
-    @Override
-    public List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
-        return scale.validateStatus(object);
+    public void validateStatusUpdate(Field object, Field old) {
+        scale.validateStatus(object);
     }
 
     @Override

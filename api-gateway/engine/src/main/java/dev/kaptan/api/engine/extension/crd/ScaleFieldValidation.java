@@ -1,13 +1,9 @@
 package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /**
  * Validates the fields of a custom resource that its Scale shows.
@@ -16,47 +12,42 @@ import java.util.List;
  */
 record ScaleFieldValidation(JsonNode scale) {
 
-    List<Cause> validate(ObjectNode object) {
-        var errors = new FieldErrors();
-        checkCount(object, scale.path("specReplicasPath").asString(""), errors);
-        errors.addAll(validateStatus(object));
-        return errors.causes();
+    void validate(Field object) {
+        checkCount(at(object, "specReplicasPath"));
+        validateStatus(object);
     }
 
-    List<Cause> validateStatus(ObjectNode object) {
-        var errors = new FieldErrors();
-        checkCount(object, scale.path("statusReplicasPath").asString(""), errors);
-        String path = scale.path("labelSelectorPath").asString("");
-        JsonNode selector = at(object, path);
-        if (!selector.isMissingNode() && !selector.isString()) {
-            errors.invalid(path, "", wrongType(path, selector, "string"));
+    void validateStatus(Field object) {
+        checkCount(at(object, "statusReplicasPath"));
+        Field selector = at(object, "labelSelectorPath");
+        if (!selector.value().isMissingNode() && !selector.value().isString()) {
+            selector.invalid("", wrongType(selector, "string"));
         }
-        return errors.causes();
     }
 
-    private static void checkCount(ObjectNode object, String path, FieldErrors errors) {
-        JsonNode count = at(object, path);
-        if (count.isMissingNode()) {
+    private static void checkCount(Field count) {
+        if (count.value().isMissingNode()) {
             return;
         }
-        if (!count.isIntegralNumber()) {
-            errors.invalidValue(path, 0, wrongType(path, count, "int64"));
-        } else if (count.asLong(0) < 0) {
-            errors.invalidValue(path, count, "should be a non-negative integer");
-        } else if (count.asLong(0) > Integer.MAX_VALUE) {
-            errors.invalidValue(
-                    path, count, "should be less than or equal to " + Integer.MAX_VALUE);
+        if (!count.value().isIntegralNumber()) {
+            count.invalidValue(0, wrongType(count, "int64"));
+        } else {
+            count.invalidIf(count.number() < 0, "should be a non-negative integer");
+            count.invalidIf(
+                    count.number() > Integer.MAX_VALUE,
+                    "should be less than or equal to " + Integer.MAX_VALUE);
         }
     }
 
-    private static JsonNode at(ObjectNode object, String path) {
+    private Field at(Field object, String setting) {
+        String path = Json.text(scale, setting);
         return path.isEmpty()
-                ? object.missingNode()
-                : Json.at(object, path.substring(1).split("\\.", -1));
+                ? Field.at(path)
+                : object.get(path.substring(1).split("\\.", -1)).reportedAt(path);
     }
 
-    private static String wrongType(String path, JsonNode value, String expected) {
+    private static String wrongType(Field field, String expected) {
         return "%s accessor error: %s is of another type, expected %s"
-                .formatted(path, value, expected);
+                .formatted(field.path(), field.value(), expected);
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.rest.review;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
@@ -36,72 +36,58 @@ record AccessAttributes(RequestInfo request, List<String> ignored) {
      */
     static AccessAttributes of(ObjectNode review, String kind, String namespace) {
         ObjectNode spec = Json.ensureObject(review, "spec");
-        var errors = new FieldErrors();
-        check(spec, errors);
-        if (CLIENT_METADATA.stream().anyMatch(review.path("metadata")::has)) {
-            errors.invalidValue(
-                    "metadata",
-                    review.path("metadata").toString(),
-                    kind.startsWith("Local")
-                            ? "must be empty except for namespace"
-                            : "must be empty");
-        }
-        if (!kind.startsWith("Self")
-                && Json.text(spec, "user").isEmpty()
-                && spec.path("groups").isEmpty()) {
-            errors.invalid("spec.user", "", "at least one of user or group must be specified");
-        }
-        SelectorAttributes.check(spec.path("resourceAttributes"), errors);
+        Field root = Field.of(review);
+        check(root, kind);
         if (kind.startsWith("Local")) {
-            checkLocal(spec, namespace, errors);
+            checkLocal(root.get("spec"), namespace);
         }
-        if (!errors.isEmpty()) {
-            throw ApiException.invalid("authorization.k8s.io", "", "", errors.causes());
+        if (root.hasErrors()) {
+            throw ApiException.invalid("authorization.k8s.io", "", "", root.causes());
         }
         return spec.path("resourceAttributes").isObject()
                 ? resource(spec.path("resourceAttributes"))
                 : path(spec.path("nonResourceAttributes"));
     }
 
-    private static void check(ObjectNode spec, FieldErrors errors) {
-        boolean resource = spec.path("resourceAttributes").isObject();
-        boolean path = spec.path("nonResourceAttributes").isObject();
-        if (resource && path) {
-            errors.invalidValue(
-                    "spec.nonResourceAttributes",
-                    shown(spec),
-                    "cannot be specified in combination with resourceAttributes");
-        }
-        if (!resource && !path) {
-            errors.invalidValue(
-                    "spec.resourceAttributes",
-                    "null",
-                    "exactly one of nonResourceAttributes or resourceAttributes must be"
-                            + " specified");
-        }
+    private static void check(Field review, String kind) {
+        Field spec = review.get("spec");
+        Field resource = spec.get("resourceAttributes");
+        Field path = shown(spec);
+        path.invalidIf(
+                resource.isObject() && path.isObject(),
+                "cannot be specified in combination with resourceAttributes");
+        resource.invalidIf(
+                !resource.isObject() && !path.isObject(),
+                "exactly one of nonResourceAttributes or resourceAttributes must be"
+                        + " specified");
+        Field metadata = review.get("metadata");
+        metadata.invalidIf(
+                CLIENT_METADATA.stream().anyMatch(metadata::has),
+                kind.startsWith("Local") ? "must be empty except for namespace" : "must be empty");
+        Field user = spec.get("user").or("");
+        user.invalidIf(
+                !kind.startsWith("Self") && user.isEmpty() && spec.get("groups").isEmpty(),
+                "at least one of user or group must be specified");
+        SelectorAttributes.check(resource);
     }
 
-    private static void checkLocal(ObjectNode spec, String namespace, FieldErrors errors) {
-        if (spec.path("resourceAttributes") instanceof ObjectNode resource
-                && !Json.text(resource, "namespace").equals(namespace)) {
-            errors.invalid(
-                    "spec.resourceAttributes.namespace",
-                    Json.text(resource, "namespace"),
-                    "must match metadata.namespace");
-        }
-        if (spec.path("nonResourceAttributes").isObject()) {
-            errors.invalidValue(
-                    "spec.nonResourceAttributes",
-                    shown(spec),
-                    "disallowed on this kind of request");
-        }
+    private static void checkLocal(Field spec, String namespace) {
+        Field own = spec.get("resourceAttributes", "namespace").or("");
+        own.invalidIf(
+                spec.has("resourceAttributes") && !own.is(namespace),
+                "must match metadata.namespace");
+        shown(spec)
+                .invalidIf(spec.has("nonResourceAttributes"), "disallowed on this kind of request");
     }
 
-    private static ObjectNode shown(ObjectNode spec) {
-        JsonNode path = spec.path("nonResourceAttributes");
-        return Json.object()
-                .put("Path", Json.text(path, "path"))
-                .put("Verb", Json.text(path, "verb"));
+    private static Field shown(Field spec) {
+        Field path = spec.get("nonResourceAttributes");
+        return path.isObject()
+                ? path.with(
+                        Json.object()
+                                .put("Path", path.get("path").text())
+                                .put("Verb", path.get("verb").text()))
+                : path;
     }
 
     private static AccessAttributes path(JsonNode path) {

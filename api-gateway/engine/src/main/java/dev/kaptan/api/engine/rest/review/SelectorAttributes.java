@@ -4,7 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.api.model.selector.LabelSelector;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
@@ -81,39 +81,31 @@ public final class SelectorAttributes {
         }
     }
 
-    static void check(JsonNode attributes, FieldErrors errors) {
+    static void check(Field attributes) {
         for (String name : List.of(FIELDS, LABELS)) {
-            if (attributes.path(name) instanceof ObjectNode selector) {
-                check(selector, name, errors);
+            if (attributes.has(name)) {
+                check(attributes.get(name), name);
             }
         }
     }
 
-    private static void check(ObjectNode selector, String name, FieldErrors errors) {
-        String path = "spec.resourceAttributes." + name;
-        String text = Json.text(selector, "rawSelector");
-        JsonNode requirements = selector.path("requirements");
-        if (!text.isEmpty() && !requirements.isEmpty()) {
-            errors.invalid(
-                    path + ".rawSelector",
-                    text,
-                    "may not specified at the same time as requirements");
-        }
-        if (text.isEmpty() && requirements.isEmpty()) {
-            errors.required(
-                    path + ".requirements",
-                    "when " + path + " is specified, requirements or rawSelector is required");
-        }
-        for (int i = 0; i < requirements.size(); i++) {
-            JsonNode requirement = requirements.get(i);
-            String place = path + ".requirements[" + i + "]";
+    private static void check(Field selector, String name) {
+        Field raw = selector.get("rawSelector");
+        Field requirements = selector.get("requirements");
+        raw.invalidIf(
+                !raw.isEmpty() && !requirements.isEmpty(),
+                "may not specified at the same time as requirements");
+        requirements.requiredIf(
+                raw.isEmpty() && requirements.isEmpty(),
+                "when "
+                        + selector.path()
+                        + " is specified, requirements or rawSelector is required");
+        for (Field requirement : requirements.items()) {
             if (name.equals(LABELS)) {
-                LabelSelectorValidation.validateRequirement(requirement, place, errors);
+                LabelSelectorValidation.validateRequirement(requirement);
             } else {
-                LabelSelectorValidation.validateValueCount(requirement, place, errors);
-                if (Json.text(requirement, "key").isEmpty()) {
-                    errors.required(place + ".key", "must be specified");
-                }
+                LabelSelectorValidation.validateValueCount(requirement);
+                requirement.get("key").require("must be specified");
             }
         }
     }

@@ -4,7 +4,6 @@ import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.builtin.service.ClusterIpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
@@ -28,40 +27,30 @@ final class IpFamilyValidator {
         JsonNode stored =
                 request.oldObject() == null ? Json.object() : request.oldObject().path("spec");
         JsonNode old = needsNoAddress(stored) ? Json.object() : stored;
-        var errors = new FieldErrors();
-        String policy = Json.text(spec, "ipFamilyPolicy");
-        if (policy.equals("RequireDualStack") && !policy.equals(Json.text(old, "ipFamilyPolicy"))) {
-            errors.invalid(
-                    "spec.ipFamilyPolicy",
-                    policy,
-                    "this cluster is not configured for dual-stack services");
-        }
-        JsonNode families = spec.path("ipFamilies");
-        if (families.size() > 1
-                && (policy.isEmpty() || policy.equals("SingleStack"))
-                && !families.equals(old.path("ipFamilies"))) {
-            errors.invalid(
-                    "spec.ipFamilyPolicy",
-                    policy,
+        Field field = Field.of(spec, "spec");
+        Field policy = field.get("ipFamilyPolicy").or("");
+        policy.invalidIf(
+                policy.is("RequireDualStack") && !policy.is(Json.text(old, "ipFamilyPolicy")),
+                "this cluster is not configured for dual-stack services");
+        Field families = field.get("ipFamilies");
+        if (!families.value().equals(old.path("ipFamilies"))) {
+            policy.invalidIf(
+                    families.size() > 1 && (policy.isEmpty() || policy.is("SingleStack")),
                     "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are"
                             + " specified");
+            families.items()
+                    .forEach(family ->
+                            family.invalidIf(family.is("IPv6"), "not configured on this cluster"));
         }
-        for (int i = 0; i < families.size(); i++) {
-            if (families.get(i).asString("").equals("IPv6")
-                    && !families.equals(old.path("ipFamilies"))) {
-                errors.invalid(
-                        "spec.ipFamilies[" + i + "]", "IPv6", "not configured on this cluster");
-            }
-        }
-        if (!errors.isEmpty()) {
+        if (field.hasErrors()) {
             // As upstream, reports malformed fields instead of their consequences.
-            var malformed = new FieldErrors();
-            ClusterIpValidation.validate(new Field(spec, "spec", malformed));
+            Field malformed = field.detached();
+            ClusterIpValidation.validate(malformed);
             throw ApiException.invalid(
                     "",
                     "Service",
                     request.name(),
-                    (malformed.isEmpty() ? errors : malformed).causes());
+                    (malformed.hasErrors() ? malformed : field).causes());
         }
     }
 

@@ -19,6 +19,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -70,11 +71,10 @@ public final class BindingSubresource {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
         requireNode(pod, binding);
-        var causes =
-                ObjectMetaValidation.validateLabels(
-                        Json.at(binding, "metadata", "labels"), "metadata.labels");
-        if (!causes.isEmpty()) {
-            throw ApiException.invalid("", "Binding", pod, causes);
+        Field labels = Field.of(binding).get("metadata", "labels");
+        ObjectMetaValidation.validateLabels(labels);
+        if (labels.hasErrors()) {
+            throw ApiException.invalid("", "Binding", pod, labels.causes());
         }
     }
 

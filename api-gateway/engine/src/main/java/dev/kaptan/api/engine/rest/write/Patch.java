@@ -11,7 +11,7 @@ import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -151,19 +151,19 @@ public final class Patch {
             throw invalid("Object 'Kind' is missing");
         }
         if (!found.equals(kind.kind())) {
-            var errors = new FieldErrors();
-            errors.invalid("kind", found, "must be " + kind.kind());
+            Field field = Field.at("kind");
+            field.invalid(found, "must be " + kind.kind());
             throw ApiException.invalid(
                     kind.group(),
                     kind.kind(),
                     Json.text(object, "metadata", "name"),
-                    errors.causes());
+                    field.causes());
         }
     }
 
     private ApiException invalid(String reason) {
-        var errors = new FieldErrors();
-        errors.invalid("patch", patch.toString(), reason);
-        return ApiException.invalid("", "", "", errors.causes());
+        Field field = Field.at("patch");
+        field.invalid(patch.toString(), reason);
+        return ApiException.invalid("", "", "", field.causes());
     }
 }

@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -69,9 +69,9 @@ final class SystemMetadataGuard {
     static void requireUnpatchedUid(WriteTarget target, ObjectNode patched, ObjectNode old) {
         String uid = MetadataFields.uid(patched);
         if (!uid.isEmpty() && !uid.equals(MetadataFields.uid(old))) {
-            var errors = new FieldErrors();
-            errors.invalid("metadata.uid", uid, "field is immutable");
-            throw target.invalid(errors.causes());
+            Field field = Field.at("metadata.uid");
+            field.invalid(uid, "field is immutable");
+            throw target.invalid(field.causes());
         }
     }
 
@@ -87,12 +87,9 @@ final class SystemMetadataGuard {
         long given = StoredJsonCodec.revisionOf(object);
         String text = Json.text(object, "metadata", "resourceVersion");
         if (given == 0 && !text.matches("0*")) {
-            var errors = new FieldErrors();
-            errors.invalid(
-                    "metadata.resourceVersion",
-                    text,
-                    "must be a resourceVersion that the server has returned");
-            throw target.invalid(errors.causes());
+            Field field = Field.at("metadata.resourceVersion");
+            field.invalid(text, "must be a resourceVersion that the server has returned");
+            throw target.invalid(field.causes());
         }
         if (given == 0) {
             if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {

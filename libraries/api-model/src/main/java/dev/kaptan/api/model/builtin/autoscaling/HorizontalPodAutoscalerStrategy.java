@@ -5,12 +5,10 @@ import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** The strategy for HorizontalPodAutoscalers in {@code autoscaling/v2}, the storage version. */
 public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
@@ -90,17 +88,12 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode autoscaler) {
-        return HpaValidation.validate(autoscaler, release);
+    public void validateCreate(Field autoscaler) {
+        HpaValidation.validate(autoscaler, release);
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode autoscaler, ObjectNode old) {
-        return HpaValidation.validate(autoscaler, release);
-    }
-
-    @Override
-    public List<Cause> validateStatusUpdate(ObjectNode autoscaler, ObjectNode old) {
-        return HpaValidation.validateStatus(autoscaler);
+    public void validateStatusUpdate(Field autoscaler, Field old) {
+        HpaValidation.validateStatus(autoscaler);
     }
 }

@@ -6,11 +6,9 @@ import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.kind.StorageConversion;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** The strategy for HorizontalPodAutoscalers in {@code autoscaling/v1}, which are stored as v2. */
 public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
@@ -55,14 +53,10 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode autoscaler) {
+    public void validateCreate(Field autoscaler) {
         // Validate as v2, which has fields for the metrics and behavior.
-        return HpaValidation.validate(new HpaV1Conversion().toStored(autoscaler), release);
-    }
-
-    @Override
-    public List<Cause> validateUpdate(ObjectNode autoscaler, ObjectNode old) {
-        return validateCreate(autoscaler);
+        HpaValidation.validate(
+                autoscaler.with(new HpaV1Conversion().toStored(autoscaler.object())), release);
     }
 
     @Override
@@ -71,7 +65,7 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode autoscaler, ObjectNode old) {
-        return HpaValidation.validateStatus(autoscaler);
+    public void validateStatusUpdate(Field autoscaler, Field old) {
+        HpaValidation.validateStatus(autoscaler);
     }
 }

@@ -1,12 +1,7 @@
 package dev.kaptan.api.model.builtin.claim;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
-
-import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,41 +19,27 @@ public final class PersistentVolumeClaimValidation {
 
     private PersistentVolumeClaimValidation() {}
 
-    /** Validates a PersistentVolumeClaim's spec, which is at the given field path. */
-    public static void validateSpec(JsonNode spec, String path, FieldErrors errors) {
-        validateAccessModes(spec.path("accessModes"), path + ".accessModes", errors);
+    /** Validates a PersistentVolumeClaim's spec. */
+    public static void validateSpec(Field spec) {
+        validateAccessModes(spec.get("accessModes"));
         validateSize(
-                Json.at(spec, "resources", "requests", "storage"),
-                path + ".resources[storage]",
-                errors);
-        validateDataSources(new Field(spec, path, errors));
+                spec.get("resources", "requests", "storage")
+                        .reportedAt(spec.get("resources").key("storage")));
+        validateDataSources(spec);
     }
 
-    public static void validateAccessModes(JsonNode modes, String path, FieldErrors errors) {
-        if (modes.isEmpty()) {
-            errors.required(path, "at least 1 access mode is required");
-            return;
-        }
-        boolean alone = false;
-        for (JsonNode mode : modes) {
-            String name = mode.asString("");
-            if (!ACCESS_MODES.contains(name)) {
-                errors.notSupported(path, name, ACCESS_MODES);
-            }
-            alone |= name.equals("ReadWriteOncePod");
-        }
-        if (alone && modes.size() > 1) {
-            errors.forbidden(path, "may not use ReadWriteOncePod with other access modes");
-        }
+    public static void validateAccessModes(Field modes) {
+        modes.require("at least 1 access mode is required");
+        modes.items().forEach(mode -> mode.reportedAt(modes).requireOneOf(ACCESS_MODES));
+        modes.forbiddenIf(
+                modes.size() > 1 && modes.texts().contains("ReadWriteOncePod"),
+                "may not use ReadWriteOncePod with other access modes");
     }
 
     /** Requires the size to be set and greater than zero. */
-    public static void validateSize(JsonNode size, String path, FieldErrors errors) {
-        if (size.isMissingNode()) {
-            errors.required(path);
-        } else if (Quantity.parse(size.asString("")).signum() <= 0) {
-            errors.invalid(path, size.asString(""), "must be greater than zero");
-        }
+    public static void validateSize(Field size) {
+        size.requiredIf(!size.isSet(), "");
+        size.invalidIf(size.isSet() && size.quantity().signum() <= 0, "must be greater than zero");
     }
 
     /** Returns the warnings for a claim's spec. */
@@ -90,11 +71,11 @@ public final class PersistentVolumeClaimValidation {
                 && reference.get("namespace").isEmpty()
                 && Stream.of("apiGroup", "kind", "name")
                         .anyMatch(part -> source.get(part).differsFrom(reference.get(part)))) {
-            spec.errors().invalidValue(spec.path(), "{}", "must match dataSourceRef");
+            spec.invalidValue("{}", "must match dataSourceRef");
         }
         for (Field each : List.of(source, reference)) {
             each.get("kind")
-                    .reportedAt(each.path())
+                    .reportedAt(each)
                     .invalidIf(
                             each.isSet()
                                     && each.get("apiGroup").isEmpty()

@@ -144,7 +144,7 @@ public final class VolumeSourceValidation {
         if (!isPersistent) {
             validateSecret(csi.get("nodePublishSecretRef"), false);
             csi.get("nodePublishSecretRef", "name")
-                    .reportedAt(csi.get("name").path())
+                    .reportedAt(csi.get("name"))
                     .checkIfSet(NameValidation::dnsSubdomain);
             return;
         }
@@ -190,7 +190,7 @@ public final class VolumeSourceValidation {
     private static void validateIscsi(Field volume, boolean isPersistent) {
         volume.get("iqn").checkRequired(VolumeSourceValidation::iscsiName);
         volume.get("initiatorName")
-                .reportedAt(volume.get("initiatorname").path())
+                .reportedAt(volume.get("initiatorname"))
                 .checkIfSet(VolumeSourceValidation::iscsiName);
         volume.get("lun").requireBetween(0, MAX_UNIT);
         Field secret = volume.get("secretRef");

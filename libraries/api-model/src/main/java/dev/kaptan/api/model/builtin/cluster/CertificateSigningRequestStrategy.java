@@ -8,8 +8,7 @@ import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,6 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
 
     private static final int MIN_EXPIRATION_SECONDS = 600;
     private static final String LEGACY = "kubernetes.io/legacy-unknown";
-    private static final String CERTIFICATE = "status.certificate";
 
     private static final List<String> USAGES =
             List.of(
@@ -136,96 +134,69 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         }
 
         @Override
-        public List<Cause> validate(ObjectNode request, ObjectNode old) {
-            var errors = new FieldErrors();
-            ObjectMetaValidation.validateUpdate(request, old, errors);
-            CsrConditionValidation.validate(request, old, errors);
-            return errors.causes();
+        public void validate(Field request, Field old) {
+            ObjectMetaValidation.validateUpdate(request, old);
+            CsrConditionValidation.validate(request, old);
         }
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode request, ObjectNode old) {
-        var errors = new FieldErrors();
-        CsrConditionValidation.validate(request, old, errors);
-        if (!decisions(request).equals(decisions(old))) {
-            errors.forbidden(
-                    "status.conditions",
-                    "updates may not add or modify a condition of type \"Approved\" or \"Denied\"");
+    public void validateStatusUpdate(Field request, Field old) {
+        CsrConditionValidation.validate(request, old);
+        request.get("status", "conditions")
+                .forbiddenIf(
+                        !decisions(request.object()).equals(decisions(old.object())),
+                        "updates may not add or modify a condition of type \"Approved\" or"
+                                + " \"Denied\"");
+        Field before = old.get("status", "certificate");
+        Field certificate = request.get("status", "certificate");
+        if (!certificate.is(before.text())) {
+            certificate.forbiddenIf(
+                    !before.isEmpty(), "updates may not modify existing certificate content");
+            checkCertificate(certificate);
         }
-        String before = Json.text(old, "status", "certificate");
-        String after = Json.text(request, "status", "certificate");
-        if (!after.equals(before)) {
-            if (!before.isEmpty()) {
-                errors.forbidden(
-                        CERTIFICATE, "updates may not modify existing certificate content");
-            }
-            checkCertificate(after, errors);
-        }
-        return errors.causes();
     }
 
-    private static void checkCertificate(String base64, FieldErrors errors) {
-        byte[] pem = Base64.getMimeDecoder().decode(base64);
+    private static void checkCertificate(Field chain) {
+        byte[] pem = Base64.getMimeDecoder().decode(chain.text());
         try {
             var certificates =
                     CertificateFactory.getInstance("X.509")
                             .generateCertificates(new ByteArrayInputStream(pem));
             if (certificates.isEmpty()) {
-                errors.invalid(
-                        CERTIFICATE,
-                        "<certificate data>",
-                        "must contain at least one CERTIFICATE PEM block");
+                chain.invalid(
+                        "<certificate data>", "must contain at least one CERTIFICATE PEM block");
             }
         } catch (CertificateException malformed) {
-            errors.invalid(
-                    CERTIFICATE, "<certificate data>", String.valueOf(malformed.getMessage()));
+            chain.invalid("<certificate data>", String.valueOf(malformed.getMessage()));
         }
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode request) {
-        var errors = new FieldErrors();
-        JsonNode spec = request.path("spec");
-        String base64 = spec.path("request").asString("");
-        String error = check.validate(Base64.getMimeDecoder().decode(base64));
-        if (!error.isEmpty()) {
-            errors.invalid("spec.request", base64, error);
-        }
-        checkUsages(spec.path("usages"), errors);
-        String signer = spec.path("signerName").asString("");
-        if (signer.equals(LEGACY)) {
-            errors.invalid(
-                    "spec.signerName",
-                    signer,
-                    "the legacy signerName is not allowed via this API version");
+    public void validateCreate(Field request) {
+        Field spec = request.get("spec");
+        Field pem = spec.get("request").or("");
+        String error = check.validate(Base64.getMimeDecoder().decode(pem.text()));
+        pem.invalidIf(!error.isEmpty(), error);
+        checkUsages(spec.get("usages"));
+        Field signer = spec.get("signerName");
+        if (signer.is(LEGACY)) {
+            signer.invalid("the legacy signerName is not allowed via this API version");
         } else {
-            SignerNameValidation.validate("spec.signerName", signer, errors);
+            SignerNameValidation.validate(signer);
         }
-        if (spec.has("expirationSeconds")
-                && spec.path("expirationSeconds").asLong(0) < MIN_EXPIRATION_SECONDS) {
-            errors.invalid(
-                    "spec.expirationSeconds",
-                    spec.path("expirationSeconds").asLong(0),
-                    "may not specify a duration less than 600 seconds (10 minutes)");
-        }
-        return errors.causes();
+        Field seconds = spec.get("expirationSeconds");
+        seconds.invalidIf(
+                seconds.isSet() && seconds.number() < MIN_EXPIRATION_SECONDS,
+                "may not specify a duration less than 600 seconds (10 minutes)");
     }
 
-    private static void checkUsages(JsonNode usages, FieldErrors errors) {
-        if (usages.isEmpty()) {
-            errors.required("spec.usages");
-        }
+    private static void checkUsages(Field usages) {
+        usages.require();
         Set<String> seen = new HashSet<>();
-        for (int i = 0; i < usages.size(); i++) {
-            String usage = usages.path(i).asString("");
-            String path = "spec.usages[" + i + "]";
-            if (!USAGES.contains(usage)) {
-                errors.notSupported(path, usage, USAGES);
-            }
-            if (!seen.add(usage)) {
-                errors.duplicate(path, usage);
-            }
+        for (Field usage : usages.items()) {
+            usage.requireOneOf(USAGES);
+            usage.requireNew(seen);
         }
     }
 

@@ -1,15 +1,11 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
 
 import org.jspecify.annotations.Nullable;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -19,7 +15,6 @@ import java.util.List;
 /** The strategy for ClusterTrustBundles (KEP-3257). */
 public final class ClusterTrustBundleStrategy implements KindStrategy {
 
-    private static final String BUNDLE = "spec.trustBundle";
     private static final String OMITTED = "<value omitted>";
     private static final int MAX_BUNDLE_BYTES = 1024 * 1024;
 
@@ -52,50 +47,41 @@ public final class ClusterTrustBundleStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode bundle) {
-        var errors = new FieldErrors();
-        String name = Json.text(bundle, "metadata", "name");
-        String signer = Json.text(bundle, "spec", "signerName");
-        if (!name.isEmpty()) {
-            errors.invalid("metadata.name", name, validateName(name, signer));
-        }
+    public void validateCreate(Field bundle) {
+        Field signer = bundle.get("spec", "signerName");
+        bundle.get("metadata", "name").checkIfNotEmpty(name -> validateName(name, signer.text()));
         if (!signer.isEmpty()) {
-            SignerNameValidation.validate("spec.signerName", signer, errors);
+            SignerNameValidation.validate(signer);
         }
-        errors.addAll(validateAnchors(Json.text(bundle, "spec", "trustBundle")));
-        return errors.causes();
+        validateAnchors(bundle.get("spec", "trustBundle"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode bundle, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(bundle));
-        String signer = Json.text(bundle, "spec", "signerName");
-        if (!signer.equals(Json.text(old, "spec", "signerName"))) {
-            errors.immutable("spec.signerName", signer);
-        }
-        return errors.causes();
+    public void validateUpdate(Field bundle, Field old) {
+        validateCreate(bundle);
+        bundle.get("spec", "signerName")
+                .or("")
+                .requireUnchanged(old.get("spec", "signerName").or(""));
     }
 
-    private static List<Cause> validateAnchors(String pem) {
-        var errors = new FieldErrors();
-        if (pem.length() > MAX_BUNDLE_BYTES) {
-            errors.tooLong(BUNDLE, MAX_BUNDLE_BYTES);
-            return errors.causes();
+    private static void validateAnchors(Field pem) {
+        if (pem.text().length() > MAX_BUNDLE_BYTES) {
+            pem.tooLong(MAX_BUNDLE_BYTES);
+            return;
         }
-        List<PemBlock> blocks = PemBlock.parseAll(pem);
+        int before = pem.errorCount();
+        List<PemBlock> blocks = PemBlock.parseAll(pem.text());
         for (int i = 0; i < blocks.size(); i++) {
             String problem = problem(blocks.get(i));
             if (problem != null) {
-                errors.invalid(BUNDLE, OMITTED, "entry " + i + " " + problem);
+                pem.invalid(OMITTED, "entry " + i + " " + problem);
             }
         }
         if (blocks.isEmpty()) {
-            errors.invalid(BUNDLE, OMITTED, "at least one trust anchor must be provided");
-        } else if (errors.isEmpty()) {
-            reportDuplicates(blocks, errors);
+            pem.invalid(OMITTED, "at least one trust anchor must be provided");
+        } else if (pem.errorCount() == before) {
+            reportDuplicates(blocks, pem);
         }
-        return errors.causes();
     }
 
     private static @Nullable String problem(PemBlock block) {
@@ -112,7 +98,7 @@ public final class ClusterTrustBundleStrategy implements KindStrategy {
         return certificate.getBasicConstraints() < 0 ? "does not have the CA bit set" : null;
     }
 
-    private static void reportDuplicates(List<PemBlock> blocks, FieldErrors errors) {
+    private static void reportDuplicates(List<PemBlock> blocks, Field pem) {
         var positions = new LinkedHashMap<PemBlock, List<String>>();
         for (int i = 0; i < blocks.size(); i++) {
             positions
@@ -121,8 +107,7 @@ public final class ClusterTrustBundleStrategy implements KindStrategy {
         }
         for (List<String> indices : positions.values()) {
             if (indices.size() > 1) {
-                errors.invalid(
-                        BUNDLE,
+                pem.invalid(
                         OMITTED,
                         "duplicate trust anchor (indices [%s])"
                                 .formatted(String.join(" ", indices)));

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,7 +19,6 @@ final class CsrConditionValidation {
     private static final String DENIED = "Denied";
     private static final List<String> FINAL = List.of(APPROVED, DENIED, "Failed");
     private static final List<String> ANY_STATUS = List.of("False", "True", "Unknown");
-    private static final String PATH = "status.conditions";
 
     private CsrConditionValidation() {}
 
@@ -41,51 +40,40 @@ final class CsrConditionValidation {
      * Validates the conditions of an updated request. If the stored conditions are already invalid,
      * checks only that no Approved, Denied or Failed condition is removed.
      */
-    static void validate(ObjectNode request, ObjectNode old, FieldErrors errors) {
-        var before = new FieldErrors();
-        validate(of(old), before);
-        if (before.isEmpty()) {
-            validate(of(request), errors);
+    static void validate(Field request, Field old) {
+        Field conditions = request.get("status", "conditions");
+        Field before = old.get("status", "conditions").detached();
+        validate(before);
+        if (!before.hasErrors()) {
+            validate(conditions);
         }
         for (String type : FINAL) {
-            if (count(request, type) < count(old, type)) {
-                errors.forbidden(
-                        PATH, "updates may not remove a condition of type \"%s\"".formatted(type));
-            }
+            conditions.forbiddenIf(
+                    count(conditions, type) < count(before, type),
+                    "updates may not remove a condition of type \"%s\"".formatted(type));
         }
     }
 
-    private static long count(ObjectNode request, String type) {
-        return of(request).stream().filter(each -> type(each).equals(type)).count();
+    private static long count(Field conditions, String type) {
+        return conditions.items().stream().filter(each -> each.get("type").is(type)).count();
     }
 
-    private static void validate(List<ObjectNode> conditions, FieldErrors errors) {
+    private static void validate(Field conditions) {
         Set<String> seen = new HashSet<>();
-        for (int i = 0; i < conditions.size(); i++) {
-            String path = PATH + "[" + i + "]";
-            String type = type(conditions.get(i));
-            if (type.isEmpty()) {
-                errors.required(path + ".type");
+        for (Field condition : conditions.items()) {
+            Field type = condition.get("type");
+            type.require();
+            Field status = condition.get("status");
+            status.require();
+            if (!status.isEmpty()) {
+                status.requireOneOf(FINAL.contains(type.text()) ? List.of("True") : ANY_STATUS);
             }
-            validateStatus(path + ".status", type, conditions.get(i), errors);
-            if ((type.equals(APPROVED) && seen.contains(DENIED))
-                    || (type.equals(DENIED) && seen.contains(APPROVED))) {
-                errors.invalid(PATH, type, "Approved and Denied conditions are mutually exclusive");
-            }
-            if (!seen.add(type)) {
-                errors.duplicate(path + ".type", type);
-            }
-        }
-    }
-
-    private static void validateStatus(
-            String path, String type, ObjectNode condition, FieldErrors errors) {
-        String status = condition.path("status").asString("");
-        List<String> allowed = FINAL.contains(type) ? List.of("True") : ANY_STATUS;
-        if (status.isEmpty()) {
-            errors.required(path);
-        } else if (!allowed.contains(status)) {
-            errors.notSupported(path, status, allowed);
+            type.reportedAt(conditions)
+                    .invalidIf(
+                            (type.is(APPROVED) && seen.contains(DENIED))
+                                    || (type.is(DENIED) && seen.contains(APPROVED)),
+                            "Approved and Denied conditions are mutually exclusive");
+            type.requireNew(seen);
         }
     }
 }

@@ -1,10 +1,7 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Validates a Node's {@code status.declaredFeatures} (KEP-5328). */
@@ -17,23 +14,20 @@ final class DeclaredFeaturesValidation {
     private DeclaredFeaturesValidation() {}
 
     static void validate(Field list) {
-        FieldErrors errors = list.errors();
-        List<String> features = Json.strings(list.value());
-        for (int i = 0; i < features.size(); i++) {
-            String path = list.item(i).path();
-            String feature = features.get(i);
-            int order = i == 0 ? 1 : feature.compareTo(features.get(i - 1));
-            if (feature.length() > MAX_LENGTH || !NAME.matcher(feature).matches()) {
-                errors.invalid(
-                        path,
-                        feature,
+        String previous = null;
+        for (Field feature : list.items()) {
+            String name = feature.text();
+            int order = previous == null ? 1 : name.compareTo(previous);
+            if (name.length() > MAX_LENGTH || !NAME.matcher(name).matches()) {
+                feature.invalid(
                         "must be a CamelCase name of at most 253 characters, optionally followed by"
                                 + " a slash and a sub-feature");
             } else if (order == 0) {
-                errors.duplicate(path, feature);
+                feature.duplicate();
             } else if (order < 0) {
-                errors.invalid(path, feature, "list must be sorted alphabetically");
+                feature.invalid("list must be sorted alphabetically");
             }
+            previous = name;
         }
     }
 }

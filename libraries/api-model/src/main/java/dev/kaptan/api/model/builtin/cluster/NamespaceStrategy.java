@@ -6,7 +6,6 @@ import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
@@ -81,27 +80,25 @@ public final class NamespaceStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode namespace) {
-        Field finalizers = Field.of(namespace).get("spec", "finalizers");
+    public void validateCreate(Field namespace) {
+        Field finalizers = namespace.get("spec", "finalizers");
         finalizers
                 .items()
                 .forEach(each ->
-                        each.reportedAt(finalizers.path())
+                        each.reportedAt(finalizers)
                                 .check(ObjectMetaValidation::qualifiedFinalizer));
-        return finalizers.causes();
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode namespace, ObjectNode old) {
-        Field phase = Field.of(namespace).get("status", "phase").reportedAt("status.Phase");
-        boolean isDeleted = Json.at(namespace, "metadata").has("deletionTimestamp");
+    public void validateStatusUpdate(Field namespace, Field old) {
+        Field phase = namespace.get("status", "phase").reportedAt("status.Phase");
+        boolean isDeleted = namespace.get("metadata").has("deletionTimestamp");
         phase.invalidIf(
                 !isDeleted && !phase.is("Active"),
                 "may only be 'Active' if `deletionTimestamp` is empty");
         phase.invalidIf(
                 isDeleted && !phase.is("Terminating"),
                 "may only be 'Terminating' if `deletionTimestamp` is not empty");
-        return phase.causes();
     }
 
     @Override
@@ -123,13 +120,12 @@ public final class NamespaceStrategy implements KindStrategy {
         }
 
         @Override
-        public List<Cause> validate(ObjectNode namespace, ObjectNode old) {
-            Field finalizers = Field.of(namespace).get("spec", "finalizers");
-            List<String> before = Json.strings(Json.at(old, "spec", "finalizers"));
+        public void validate(Field namespace, Field old) {
+            Field finalizers = namespace.get("spec", "finalizers");
+            List<String> before = old.get("spec", "finalizers").texts();
             finalizers.items().stream()
                     .filter(each -> !before.contains(each.text()))
                     .forEach(each -> each.check(ObjectMetaValidation::qualifiedFinalizer));
-            return finalizers.causes();
         }
     }
 }

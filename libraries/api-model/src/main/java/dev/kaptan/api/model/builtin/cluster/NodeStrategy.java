@@ -5,8 +5,6 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.api.model.validation.ResourceNames;
@@ -73,39 +71,29 @@ public final class NodeStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode node) {
-        var errors = new FieldErrors();
+    public void validateCreate(Field node) {
         Set<String> seen = new HashSet<>();
-        List<ObjectNode> taints = Json.objectsAt(node, "spec", "taints");
-        for (int i = 0; i < taints.size(); i++) {
-            // Report errors under metadata.taints, the legacy path that upstream uses.
-            validateTaint(taints.get(i), "metadata.taints[" + i + "]", seen, errors);
-        }
-        Field ranges = new Field(node, "", errors).get("spec", "podCIDRs");
+        // Report errors under metadata.taints, the legacy path that upstream uses.
+        node.get("spec", "taints")
+                .reportedAt("metadata.taints")
+                .items()
+                .forEach(taint -> validateTaint(taint, seen));
+        Field ranges = node.get("spec", "podCIDRs");
         ranges.items().forEach(range -> range.check(text -> IpFields.cidr(text, release)));
-        IpFields.requireDistinctFamilies(ranges, Json.strings(ranges.value()), "CIDR");
-        Field status = new Field(node, "", errors).get("status");
+        IpFields.requireDistinctFamilies(ranges, ranges.texts(), "CIDR");
+        Field status = node.get("status");
         validateResources(status);
         Field swap = status.get("nodeInfo", "swap", "capacity");
         if (swap.isSet()) {
             swap.reportedAt("metadata.nodeSwapStatus.capacity").requirePositive();
         }
         DeclaredFeaturesValidation.validate(status.get("declaredFeatures"));
-        return errors.causes();
     }
 
     private static void validateResources(Field status) {
         for (Field list : List.of(status.get("capacity"), status.get("allocatable"))) {
             list.keys().forEach(name -> ResourceNames.validateAmount(name, list.get(name)));
         }
-    }
-
-    private static List<Cause> statusErrors(ObjectNode node) {
-        Field status = Field.of(node).get("status");
-        validateResources(status);
-        DeclaredFeaturesValidation.validate(status.get("declaredFeatures"));
-        status.get("addresses").requireUnique(address -> address);
-        return status.causes();
     }
 
     @Override
@@ -124,48 +112,44 @@ public final class NodeStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode node, ObjectNode old) {
-        return statusErrors(node);
+    public void validateStatusUpdate(Field node, Field old) {
+        Field status = node.get("status");
+        validateResources(status);
+        DeclaredFeaturesValidation.validate(status.get("declaredFeatures"));
+        status.get("addresses").requireUnique(address -> address);
     }
 
-    private static void validateTaint(
-            ObjectNode taint, String path, Set<String> seen, FieldErrors errors) {
-        String key = taint.path("key").asString("");
-        String value = taint.path("value").asString("");
-        String effect = taint.path("effect").asString("");
-        errors.invalid(path + ".key", key, NameValidation.qualifiedName(key));
-        errors.invalid(path + ".value", value, NameValidation.labelValue(value));
-        if (effect.isEmpty()) {
-            errors.required(path + ".effect");
-        } else {
-            new Field(taint, path, errors)
-                    .get("effect")
-                    .requireOneOf("NoExecute", "NoSchedule", "PreferNoSchedule");
+    private static void validateTaint(Field taint, Set<String> seen) {
+        Field key = taint.get("key");
+        Field value = taint.get("value");
+        Field effect = taint.get("effect");
+        key.check(NameValidation::qualifiedName);
+        value.check(NameValidation::labelValue);
+        effect.require();
+        if (!effect.isEmpty()) {
+            effect.requireOneOf("NoExecute", "NoSchedule", "PreferNoSchedule");
         }
-        if (!seen.add(key + ":" + effect)) {
-            ObjectNode shown = Json.object().put("Key", key).put("Value", value);
-            shown.put("Effect", effect).set("TimeAdded", taint.get("timeAdded"));
-            errors.duplicateValue(path, shown, "taints must be unique by key and effect pair");
+        if (!seen.add(key.text() + ":" + effect.text())) {
+            ObjectNode shown = Json.object().put("Key", key.text()).put("Value", value.text());
+            shown.put("Effect", effect.text()).set("TimeAdded", taint.value().get("timeAdded"));
+            taint.duplicate(shown, "taints must be unique by key and effect pair");
         }
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode node, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(node));
-        Field spec = new Field(node, "", errors).get("spec");
-        Field before = Field.of(old).get("spec");
+    public void validateUpdate(Field node, Field old) {
+        validateCreate(node);
+        Field spec = node.get("spec");
+        Field before = old.get("spec");
         for (String field : List.of("podCIDRs", "providerID")) {
-            if (before.get(field).isSet() && spec.get(field).differsFrom(before.get(field))) {
+            if (before.has(field) && spec.get(field).differsFrom(before.get(field))) {
                 spec.get(field)
                         .forbidden(
                                 "node updates may not change %s except from \"\" to valid"
                                         .formatted(field.replace("CIDRs", "CIDR")));
             }
         }
-        if (spec.get("externalID").differsFrom(before.get("externalID"))) {
-            spec.get("externalID").forbidden("may not be updated");
-        }
-        return errors.causes();
+        Field id = spec.get("externalID");
+        id.forbiddenIf(id.differsFrom(before.get("externalID")), "may not be updated");
     }
 }

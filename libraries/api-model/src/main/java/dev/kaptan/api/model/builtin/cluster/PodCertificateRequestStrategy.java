@@ -1,18 +1,15 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;
@@ -41,18 +38,16 @@ public final class PodCertificateRequestStrategy extends StatusStrategy {
     }
 
     /** Validates the annotations that a Pod's author passes to the signer. */
-    public static void validateUserAnnotations(
-            JsonNode annotations, String path, FieldErrors errors) {
-        for (String key : annotations.propertyNames()) {
+    public static void validateUserAnnotations(Field annotations) {
+        for (String key : annotations.keys()) {
             List<String> problems = NameValidation.qualifiedName(key.toLowerCase(Locale.ROOT));
-            errors.invalid(path, key, problems);
+            problems.forEach(problem -> annotations.invalid(key, problem));
             if (problems.isEmpty() && !key.contains("/")) {
-                errors.invalid(
-                        path, key, "must be a domain-prefixed key (such as \"acme.io/foo\")");
+                annotations.invalid(key, "must be a domain-prefixed key (such as \"acme.io/foo\")");
             }
         }
-        if (!ObjectMetaValidation.annotationsFit(annotations)) {
-            errors.tooLong(path, MAX_ANNOTATION_BYTES);
+        if (!ObjectMetaValidation.annotationsFit(annotations.value())) {
+            annotations.tooLong(MAX_ANNOTATION_BYTES);
         }
     }
 
@@ -62,78 +57,56 @@ public final class PodCertificateRequestStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode request) {
-        var errors = new FieldErrors();
-        JsonNode spec = request.path("spec");
-        SignerNameValidation.validate("spec.signerName", Json.text(spec, "signerName"), errors);
+    public void validateCreate(Field request) {
+        Field spec = request.get("spec");
+        SignerNameValidation.validate(spec.get("signerName"));
         for (String object : List.of("pod", "serviceAccount", "node")) {
-            validateReference(spec, object, errors);
+            spec.get(object + "Name").check(NameValidation::dnsSubdomain);
+            Field uid = spec.get(object + "UID").or("");
+            uid.invalidIf(uid.isEmpty(), "must not be empty");
+            uid.limitLength(MAX_UID_LENGTH);
         }
-        validateUserAnnotations(
-                spec.path("unverifiedUserAnnotations"), "spec.unverifiedUserAnnotations", errors);
-        long seconds = spec.path("maxExpirationSeconds").asLong(0);
-        long max = maxLifetimeSeconds(Json.text(spec, "signerName"));
-        if (seconds < MIN_LIFETIME_SECONDS || seconds > max) {
-            errors.invalid(
-                    "spec.maxExpirationSeconds",
-                    seconds,
-                    "must be in the range [%d, %d]".formatted(MIN_LIFETIME_SECONDS, max));
-        }
-        return errors.causes();
-    }
-
-    private static void validateReference(JsonNode spec, String object, FieldErrors errors) {
-        String name = Json.text(spec, object + "Name");
-        errors.invalid("spec." + object + "Name", name, NameValidation.dnsSubdomain(name));
-        String uid = Json.text(spec, object + "UID");
-        if (uid.isEmpty()) {
-            errors.invalid("spec." + object + "UID", uid, "must not be empty");
-        } else if (uid.length() > MAX_UID_LENGTH) {
-            errors.tooLong("spec." + object + "UID", MAX_UID_LENGTH);
-        }
+        validateUserAnnotations(spec.get("unverifiedUserAnnotations"));
+        long max = maxLifetimeSeconds(spec.get("signerName").text());
+        spec.get("maxExpirationSeconds")
+                .requireBetween(
+                        MIN_LIFETIME_SECONDS,
+                        max,
+                        "must be in the range [%d, %d]".formatted(MIN_LIFETIME_SECONDS, max));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode request, ObjectNode old) {
-        var errors = new FieldErrors();
-        if (!SemanticEquality.isEqual(request.path("spec"), old.path("spec"))) {
-            errors.immutable("spec", request.path("spec"));
-        }
-        return errors.causes();
+    public void validateUpdate(Field request, Field old) {
+        request.get("spec").requireUnchanged(old.get("spec"));
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode request, ObjectNode old) {
-        var errors = new FieldErrors();
-        JsonNode status = request.path("status");
-        validateConditions(status.path("conditions"), errors);
-        if (errors.isEmpty() && !SemanticEquality.isEqual(status, old.path("status"))) {
-            String problem = transitionProblem(status, old.path("status"));
+    public void validateStatusUpdate(Field request, Field old) {
+        Field status = request.get("status");
+        validateConditions(status.get("conditions"));
+        if (!status.hasErrors() && status.differsFrom(old.get("status"))) {
+            String problem = transitionProblem(status.value(), old.get("status").value());
             if (problem != null) {
-                errors.invalidWithoutValue("status", problem);
+                status.invalidWithoutValue(problem);
             }
         }
-        return errors.causes();
     }
 
-    private static void validateConditions(JsonNode conditions, FieldErrors errors) {
+    private static void validateConditions(Field conditions) {
         for (int i = 0; i < conditions.size(); i++) {
-            String path = "status.conditions.[" + i + "]";
-            String type = Json.text(conditions.get(i), "type");
-            String status = Json.text(conditions.get(i), "status");
-            if (!OUTCOMES.contains(type)) {
-                errors.notSupported(path + ".type", type, OUTCOMES);
+            Field condition = conditions.reportedAt("status.conditions.").item(i);
+            Field type = condition.get("type");
+            if (!OUTCOMES.contains(type.text())) {
+                type.requireOneOf(OUTCOMES);
             } else if (i > 0) {
-                errors.invalid(
-                        path + ".type",
-                        type,
+                type.invalid(
                         "There may be at most one condition with type \"Issued\", \"Denied\", or"
                                 + " \"Failed\"");
-            } else if (!status.equals("True")) {
-                errors.notSupported(path + ".status", status, List.of("True"));
+            } else {
+                condition.get("status").requireOneOf("True");
             }
         }
-        ConditionValidation.validate(conditions, "status.conditions", errors);
+        ConditionValidation.validate(conditions);
     }
 
     private static @Nullable String transitionProblem(JsonNode status, JsonNode old) {

@@ -3,7 +3,6 @@ package dev.kaptan.api.model.builtin.cluster;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -31,8 +30,8 @@ public final class PriorityClassStrategy extends GenerationStrategy {
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {}
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        Field priorityClass = Field.of(object);
+    public void validateCreate(Field priorityClass) {
+
         Field name = priorityClass.get("metadata", "name");
         Field value = priorityClass.get("value");
         if (!name.text().startsWith("system-")) {
@@ -45,11 +44,10 @@ public final class PriorityClassStrategy extends GenerationStrategy {
             name.forbidden(
                     "priority class names with 'system-' prefix are reserved for system use only");
         }
-        return priorityClass.causes();
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return IMMUTABLE_FIELDS.validateUpdate(object, old);
+    public void validateUpdate(Field object, Field old) {
+        IMMUTABLE_FIELDS.validateUpdate(object, old);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 import java.util.function.Function;
@@ -19,49 +19,40 @@ public final class SignerNameValidation {
 
     private SignerNameValidation() {}
 
-    public static void validate(String path, String name, FieldErrors errors) {
+    public static void validate(Field name) {
         if (name.isEmpty()) {
-            errors.required(path);
+            name.required("");
             return;
         }
-        String[] parts = name.split("/", -1);
+        String[] parts = name.text().split("/", -1);
         if (parts.length != 2) {
-            errors.invalid(
-                    path,
-                    name,
+            name.invalid(
                     "must be a fully qualified domain and path of the form"
                             + " 'example.com/signer-name'");
             return;
         }
         if (parts[0].length() > MAX_DOMAIN_LENGTH) {
-            errors.tooLong(path, MAX_DOMAIN_LENGTH);
+            name.tooLong(MAX_DOMAIN_LENGTH);
         }
-        validateLabels(path, parts[0], NameValidation::dnsLabel, errors);
+        name.check(parts[0], domain -> labelErrors(domain, NameValidation::dnsLabel));
         if (!parts[0].contains(".")) {
-            errors.invalid(
-                    path,
-                    parts[0],
-                    "should be a domain with at least two segments separated by dots");
+            name.invalid(
+                    parts[0], "should be a domain with at least two segments separated by dots");
         }
-        validateLabels(path, parts[1], NameValidation::dnsSubdomain, errors);
-        if (name.length() > MAX_LENGTH) {
-            errors.tooLong(path, MAX_LENGTH);
-        }
+        name.check(parts[1], path -> labelErrors(path, NameValidation::dnsSubdomain));
+        name.limitLength(MAX_LENGTH);
     }
 
     /** Validates each dot-separated label, reporting only the first invalid one. */
-    private static void validateLabels(
-            String path, String part, Function<String, List<String>> rule, FieldErrors errors) {
+    private static List<String> labelErrors(String part, Function<String, List<String>> rule) {
         for (String label : part.split("\\.", -1)) {
             List<String> messages = rule.apply(label);
             if (!messages.isEmpty()) {
-                messages.forEach(message ->
-                        errors.invalid(
-                                path,
-                                part,
-                                "validating label \"%s\": %s".formatted(label, message)));
-                return;
+                return messages.stream()
+                        .map(message -> "validating label \"%s\": %s".formatted(label, message))
+                        .toList();
             }
         }
+        return List.of();
     }
 }

@@ -1,10 +1,8 @@
 package dev.kaptan.api.model.builtin.config;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
@@ -38,84 +36,56 @@ public final class SecretStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode secret) {
-        var errors = new FieldErrors();
-        long size = 0;
-        for (Map.Entry<String, JsonNode> entry : secret.path("data").properties()) {
-            String key = entry.getKey();
-            errors.invalid("data[" + key + "]", key, NameValidation.configKey(key));
-            size += ConfigDataValidation.decodedLength(entry.getValue().asString(""));
+    public void validateCreate(Field secret) {
+        Field data = secret.get("data");
+        if (ConfigDataValidation.validateKeys(data, true) > ConfigDataValidation.MAX_BYTES) {
+            data.tooLong(ConfigDataValidation.MAX_BYTES);
         }
-        if (size > ConfigDataValidation.MAX_BYTES) {
-            errors.tooLong("data", ConfigDataValidation.MAX_BYTES);
-        }
-        validateType(secret, errors);
-        return errors.causes();
-    }
-
-    private static void validateType(ObjectNode secret, FieldErrors errors) {
-        switch (secret.path("type").asString("")) {
+        switch (secret.get("type").text()) {
             case "kubernetes.io/service-account-token" ->
-                    validateServiceAccountToken(secret, errors);
-            case "kubernetes.io/dockercfg" -> validateDockerConfig(secret, ".dockercfg", errors);
+                    secret.get("metadata", "annotations").key(ACCOUNT_NAME).require();
+            case "kubernetes.io/dockercfg" -> validateDockerConfig(data.key(".dockercfg"));
             case "kubernetes.io/dockerconfigjson" ->
-                    validateDockerConfig(secret, ".dockerconfigjson", errors);
+                    validateDockerConfig(data.key(".dockerconfigjson"));
             case "kubernetes.io/basic-auth" -> {
-                JsonNode data = secret.path("data");
                 if (!data.has("username") && !data.has("password")) {
-                    errors.required("data[username]");
-                    errors.required("data[password]");
+                    data.key("username").required("");
+                    data.key("password").required("");
                 }
             }
-            case "kubernetes.io/ssh-auth" ->
-                    new Field(secret, "", errors).get("data").key("ssh-privatekey").require();
+            case "kubernetes.io/ssh-auth" -> data.key("ssh-privatekey").require();
             case "kubernetes.io/tls" -> {
-                requireKey(secret, "tls.crt", errors);
-                requireKey(secret, "tls.key", errors);
+                requireKey(data.key("tls.crt"));
+                requireKey(data.key("tls.key"));
             }
             default -> {}
         }
     }
 
-    private static void requireKey(ObjectNode secret, String key, FieldErrors errors) {
-        if (!secret.path("data").has(key)) {
-            errors.required("data[" + key + "]");
-        }
+    private static void requireKey(Field entry) {
+        entry.requiredIf(!entry.isSet(), "");
     }
 
-    private static void validateServiceAccountToken(ObjectNode secret, FieldErrors errors) {
-        if (Json.text(secret, "metadata", "annotations", ACCOUNT_NAME).isEmpty()) {
-            errors.required("metadata.annotations[" + ACCOUNT_NAME + "]");
-        }
-    }
-
-    private static void validateDockerConfig(ObjectNode secret, String key, FieldErrors errors) {
-        requireKey(secret, key, errors);
-        JsonNode value = secret.path("data").path(key);
-        if (value.isString() && !isJson(value.asString())) {
-            errors.invalid(
-                    "data[" + key + "]", "<secret contents redacted>", "invalid character in JSON");
+    private static void validateDockerConfig(Field config) {
+        requireKey(config);
+        if (config.isSet() && !isJson(config.text())) {
+            config.invalid("<secret contents redacted>", "invalid character in JSON");
         }
     }
 
     private static boolean isJson(String base64) {
         try {
             return Json.parse(Base64.getDecoder().decode(base64)).isObject();
-        } catch (RuntimeException e) {
+        } catch (IllegalArgumentException | MalformedBodyException notJson) {
             return false;
         }
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode secret, ObjectNode old) {
-        var errors = new FieldErrors();
-        String type = secret.path("type").asString("");
-        if (!type.equals(old.path("type").asString(""))) {
-            errors.immutable("type", type);
-        }
-        ConfigDataValidation.validateImmutable(secret, old, List.of("data"), errors);
-        errors.addAll(validateCreate(secret));
-        return errors.causes();
+    public void validateUpdate(Field secret, Field old) {
+        secret.get("type").requireUnchanged(old.get("type"));
+        ConfigDataValidation.validateImmutable(secret, old, List.of("data"));
+        validateCreate(secret);
     }
 
     /** Warns of a TLS Secret whose values are not PEM. */

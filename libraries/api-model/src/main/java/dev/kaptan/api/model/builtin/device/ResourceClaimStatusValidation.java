@@ -2,7 +2,6 @@ package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.builtin.pod.NodeSelectorValidation;
 import dev.kaptan.api.model.meta.ConditionValidation;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.net.IpPrefix;
 
@@ -10,7 +9,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,9 +24,8 @@ final class ResourceClaimStatusValidation {
 
     private ResourceClaimStatusValidation() {}
 
-    static List<Cause> validate(ObjectNode object, ObjectNode oldObject) {
-        Field claim = Field.of(object);
-        Field old = Field.of(oldObject).get("status");
+    static void validate(Field claim, Field oldClaim) {
+        Field old = oldClaim.get("status");
         Field allocation = claim.get("status", "allocation");
         if (allocation.isSet() && old.get("allocation").isSet()) {
             allocation.requireUnchanged(old.get("allocation"));
@@ -41,19 +38,13 @@ final class ResourceClaimStatusValidation {
                         .map(ResourceClaimStatusValidation::id)
                         .collect(Collectors.toSet());
         Field devices = claim.get("status", "devices");
-        devices.requireUnique(
-                device -> new Field(id(device), device.get("deviceID").path(), claim.errors()));
+        devices.requireUnique(device -> device.get("deviceID").with(id(device)));
         for (Field device : devices.items()) {
             if (!allocated.contains(id(device))) {
-                claim.errors()
-                        .invalidValue(
-                                device.path(),
-                                id(device),
-                                "must be an allocated device in the claim");
+                device.invalidValue(id(device), "must be an allocated device in the claim");
             }
             validateDevice(device);
         }
-        return claim.causes();
     }
 
     /** Returns the fields that identify a device, or one share of it. */
@@ -89,7 +80,7 @@ final class ResourceClaimStatusValidation {
         }
         Field nodes = allocation.get("nodeSelector");
         if (nodes.isSet()) {
-            NodeSelectorValidation.validateRequired(nodes.value(), nodes.path(), nodes.errors());
+            NodeSelectorValidation.validateRequired(nodes);
         }
     }
 
@@ -116,7 +107,7 @@ final class ResourceClaimStatusValidation {
     private static void validateDevice(Field device) {
         Field conditions = device.get("conditions");
         conditions.limitItems(MAX_CONDITIONS);
-        ConditionValidation.validate(conditions.value(), conditions.path(), device.errors());
+        ConditionValidation.validate(conditions);
         device.get("data").requireObjectIfSet();
         Field network = device.get("networkData");
         network.get("interfaceName").limitLength(MAX_INTERFACE_NAME_LENGTH);

@@ -1,14 +1,10 @@
 package dev.kaptan.api.model.builtin.device;
 
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** The strategy for ResourceClaims, based on upstream's registry/resource/resourceclaim. */
 public final class ResourceClaimStrategy extends StatusStrategy {
@@ -19,17 +15,13 @@ public final class ResourceClaimStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode claim) {
-        return ResourceClaimValidation.validate(claim.path("spec"), "spec");
+    public void validateCreate(Field claim) {
+        ResourceClaimValidation.validate(claim.get("spec"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode claim, ObjectNode old) {
-        var errors = new FieldErrors();
-        if (!SemanticEquality.isEqual(claim.path("spec"), old.path("spec"))) {
-            errors.immutable("spec", claim.path("spec"));
-        }
-        return errors.causes();
+    public void validateUpdate(Field claim, Field old) {
+        claim.get("spec").requireUnchanged(old.get("spec"));
     }
 
     @Override
@@ -39,7 +31,7 @@ public final class ResourceClaimStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode claim, ObjectNode old) {
-        return ResourceClaimStatusValidation.validate(claim, old);
+    public void validateStatusUpdate(Field claim, Field old) {
+        ResourceClaimStatusValidation.validate(claim, old);
     }
 }

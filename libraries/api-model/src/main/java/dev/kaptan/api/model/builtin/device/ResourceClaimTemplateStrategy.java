@@ -1,16 +1,10 @@
 package dev.kaptan.api.model.builtin.device;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /**
  * The strategy for ResourceClaimTemplates, based on upstream's
@@ -24,21 +18,13 @@ public final class ResourceClaimTemplateStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode template) {
-        var errors = new FieldErrors();
-        ObjectMetaValidation.validateTemplate(
-                new Field(template, "", errors).get("spec", "metadata"));
-        errors.addAll(
-                ResourceClaimValidation.validate(Json.at(template, "spec", "spec"), "spec.spec"));
-        return errors.causes();
+    public void validateCreate(Field template) {
+        ObjectMetaValidation.validateTemplate(template.get("spec", "metadata"));
+        ResourceClaimValidation.validate(template.get("spec", "spec"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode template, ObjectNode old) {
-        var errors = new FieldErrors();
-        if (!SemanticEquality.isEqual(template.path("spec"), old.path("spec"))) {
-            errors.immutable("spec", template.path("spec"));
-        }
-        return errors.causes();
+    public void validateUpdate(Field template, Field old) {
+        template.get("spec").requireUnchanged(old.get("spec"));
     }
 }

@@ -1,16 +1,9 @@
 package dev.kaptan.api.model.builtin.device;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,110 +21,71 @@ final class ResourceClaimValidation {
     private static final int MAX_ALTERNATIVES = 8;
     private static final int MAX_TOLERATIONS = 16;
 
-    private final FieldErrors errors = new FieldErrors();
-
     /** The names of the device requests, and of their subrequests as {@code request/subrequest}. */
     private final Set<String> names = new HashSet<>();
 
     private ResourceClaimValidation() {}
 
-    static List<Cause> validate(JsonNode claimSpec, String path) {
-        var rules = new ResourceClaimValidation();
-        rules.validateDevices(claimSpec.path("devices"), path + ".devices");
-        return rules.errors.causes();
+    static void validate(Field claimSpec) {
+        new ResourceClaimValidation().validateDevices(claimSpec.get("devices"));
     }
 
-    private void validateMaxItems(int max, JsonNode holder, String list, String path) {
-        int size = holder.path(list).size();
-        if (size > max) {
-            errors.tooMany(path + "." + list, size, max);
+    private void validateDevices(Field devices) {
+        Stream.of("requests", "constraints", "config")
+                .forEach(list -> devices.get(list).limitItems(MAX_ITEMS));
+        devices.get("requests").items().forEach(this::validateRequest);
+        for (Field constraint : devices.get("constraints").items()) {
+            validateRequestReferences(constraint.get("requests"));
+            Field match = constraint.get("matchAttribute");
+            Field distinct = constraint.get("distinctAttribute");
+            match.checkIfSet(DeviceNames::fullyQualified);
+            distinct.checkIfSet(DeviceNames::fullyQualified);
+            match.requiredIf(!match.isSet() && !distinct.isSet(), "");
         }
-    }
-
-    private void validateDevices(JsonNode devices, String path) {
-        validateMaxItems(MAX_ITEMS, devices, "requests", path);
-        validateMaxItems(MAX_ITEMS, devices, "constraints", path);
-        validateMaxItems(MAX_ITEMS, devices, "config", path);
-        List<ObjectNode> requests = Json.objectsAt(devices, "requests");
-        for (int i = 0; i < requests.size(); i++) {
-            validateRequest(requests.get(i), path + ".requests[" + i + "]");
-        }
-        List<ObjectNode> constraints = Json.objectsAt(devices, "constraints");
-        for (int i = 0; i < constraints.size(); i++) {
-            ObjectNode constraint = constraints.get(i);
-            String place = path + ".constraints[" + i + "]";
-            validateRequestReferences(constraint.path("requests"), place + ".requests");
-            Stream.of("matchAttribute", "distinctAttribute")
-                    .forEach(name ->
-                            new Field(constraint, place, errors)
-                                    .get(name)
-                                    .checkIfSet(DeviceNames::fullyQualified));
-            if (!constraint.has("matchAttribute") && !constraint.has("distinctAttribute")) {
-                errors.required(place + ".matchAttribute");
-            }
-        }
-        List<ObjectNode> configurations = Json.objectsAt(devices, "config");
-        for (int i = 0; i < configurations.size(); i++) {
-            validateRequestReferences(
-                    configurations.get(i).path("requests"), path + ".config[" + i + "].requests");
-        }
-    }
-
-    private void validateRequest(ObjectNode request, String path) {
-        String name = Json.text(request, "name");
-        validateUniqueName(name, name, path);
-        validateMaxItems(MAX_ALTERNATIVES, request, "firstAvailable", path);
-        List<ObjectNode> alternatives = Json.objectsAt(request, "firstAvailable");
-        boolean exactly = request.has("exactly");
-        String one = "exactly one of `exactly` or `firstAvailable` is required";
-        if (exactly && !alternatives.isEmpty()) {
-            errors.invalidValue(path, "null", one + ", but multiple fields are set");
-        } else if (exactly) {
-            validateCount(request.path("exactly"), path + ".exactly");
-        } else if (alternatives.isEmpty()) {
-            errors.required(path, one);
-        }
-        for (int i = 0; i < alternatives.size(); i++) {
-            String place = path + ".firstAvailable[" + i + "]";
-            String alternative = Json.text(alternatives.get(i), "name");
-            validateUniqueName(name + "/" + alternative, alternative, place);
-            validateCount(alternatives.get(i), place);
-        }
-    }
-
-    private void validateUniqueName(String wholeName, String name, String path) {
-        if (!names.add(wholeName)) {
-            errors.duplicate(path + ".name", name);
-        }
-    }
-
-    private void validateCount(JsonNode request, String path) {
-        validateMaxItems(MAX_ITEMS, request, "selectors", path);
-        validateMaxItems(MAX_TOLERATIONS, request, "tolerations", path);
-        new Field(request, path, errors)
-                .get("tolerations")
+        devices.get("config")
                 .items()
-                .forEach(ResourceClaimValidation::validateToleration);
-        long count = request.path("count").asLong(0);
-        boolean all = request.path("allocationMode").asString("").equals("All");
-        if (all && count != 0) {
-            errors.invalid(
-                    path + ".count", count, "must not be specified when allocationMode is 'All'");
-        } else if (count < 0) {
-            errors.invalid(path + ".count", count, "must be greater than zero");
+                .forEach(config -> validateRequestReferences(config.get("requests")));
+    }
+
+    private void validateRequest(Field request) {
+        request.get("name").requireNew(names);
+        Field alternatives = request.get("firstAvailable");
+        alternatives.limitItems(MAX_ALTERNATIVES);
+        String one = "exactly one of `exactly` or `firstAvailable` is required";
+        if (!request.has("exactly")) {
+            request.requiredIf(alternatives.isEmpty(), one);
+        } else if (alternatives.isEmpty()) {
+            validateCount(request.get("exactly"));
+        } else {
+            request.invalidValue("null", one + ", but multiple fields are set");
+        }
+        for (Field alternative : alternatives.items()) {
+            Field name = alternative.get("name").or("");
+            if (!names.add(request.get("name").text() + "/" + name.text())) {
+                name.duplicate();
+            }
+            validateCount(alternative);
         }
     }
 
-    private void validateRequestReferences(JsonNode requests, String path) {
+    private static void validateCount(Field request) {
+        request.get("selectors").limitItems(MAX_ITEMS);
+        request.get("tolerations").limitItems(MAX_TOLERATIONS);
+        request.get("tolerations").items().forEach(ResourceClaimValidation::validateToleration);
+        Field count = request.get("count");
+        if (request.get("allocationMode").is("All")) {
+            count.invalidIf(
+                    count.number() != 0, "must not be specified when allocationMode is 'All'");
+        } else {
+            count.invalidIf(count.number() < 0, "must be greater than zero");
+        }
+    }
+
+    private void validateRequestReferences(Field requests) {
         var seen = new HashSet<String>();
-        for (int i = 0; i < requests.size(); i++) {
-            String name = requests.get(i).asString("");
-            if (!names.contains(name)) {
-                errors.invalid(path + "[" + i + "]", name, UNKNOWN_REQUEST);
-            }
-            if (!seen.add(name)) {
-                errors.duplicate(path + "[" + i + "]", name);
-            }
+        for (Field name : requests.items()) {
+            name.invalidIf(!names.contains(name.text()), UNKNOWN_REQUEST);
+            name.requireNew(seen);
         }
     }
 

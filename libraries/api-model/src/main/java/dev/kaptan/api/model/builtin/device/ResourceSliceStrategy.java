@@ -2,10 +2,7 @@ package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.builtin.pod.NodeSelectorValidation;
 import dev.kaptan.api.model.kind.GenerationStrategy;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,8 +19,8 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
                     "(0|[1-9]\\d*+)(\\.(0|[1-9]\\d*+)){2}(-[-.\\p{Alnum}]++)?(\\+[-.\\p{Alnum}]++)?");
 
     @Override
-    public List<Cause> validateCreate(ObjectNode slice) {
-        Field spec = Field.of(slice).get("spec");
+    public void validateCreate(Field slice) {
+        Field spec = slice.get("spec");
         spec.get("pool", "resourceSliceCount").requirePositive();
         spec.get("pool", "generation").requireNonNegative();
         validateNodes(
@@ -37,28 +34,24 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
                 validateNodes(device, List.of("nodeName", "nodeSelector", "allNodes"));
             }
         }
-        return spec.causes();
     }
 
     /** Requires exactly one of the fields that say which nodes reach the devices. */
     private static void validateNodes(Field owner, List<String> choices) {
         List<Field> given = choices.stream().map(owner::get).filter(Field::isSet).toList();
         if (given.size() != 1) {
-            owner.errors()
-                    .invalidWithoutValue(
-                            owner.path(),
-                            choices.stream()
-                                    .collect(
-                                            Collectors.joining(
-                                                    "`, `", "exactly one of `", "` is required")));
+            owner.invalidWithoutValue(
+                    choices.stream()
+                            .collect(
+                                    Collectors.joining(
+                                            "`, `", "exactly one of `", "` is required")));
         }
         for (Field field : given) {
             if (field.value().isObject()) {
-                NodeSelectorValidation.validateRequired(
-                        field.value(), field.path(), field.errors());
+                NodeSelectorValidation.validateRequired(field);
                 field.get("nodeSelectorTerms")
                         .invalidIf(
-                                field.get("nodeSelectorTerms").value().size() > 1,
+                                field.get("nodeSelectorTerms").size() > 1,
                                 "must have exactly one node selector term");
             } else {
                 field.invalidIf(
@@ -70,25 +63,16 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
 
     private static void validateProperties(Field device) {
         List<Field> maps = List.of(device.get("attributes"), device.get("capacity"));
-        if (maps.stream().mapToInt(map -> map.value().size()).sum() > MAX_PROPERTIES) {
-            device.errors()
-                    .invalidWithoutValue(
-                            device.path(),
-                            "the total number of attributes and capacities must not exceed "
-                                    + MAX_PROPERTIES);
+        if (maps.stream().mapToInt(map -> map.size()).sum() > MAX_PROPERTIES) {
+            device.invalidWithoutValue(
+                    "the total number of attributes and capacities must not exceed "
+                            + MAX_PROPERTIES);
         }
         maps.forEach(map ->
-                map.keys()
-                        .forEach(name ->
-                                device.errors()
-                                        .invalid(
-                                                map.key(name).path(),
-                                                name,
-                                                DeviceNames.qualified(name))));
+                map.keys().forEach(name -> map.key(name).check(name, DeviceNames::qualified)));
         for (String name : device.get("attributes").keys()) {
             Field attribute = device.get("attributes").key(name);
-            attribute.invalidIf(
-                    attribute.value().size() != 1, "exactly one value must be specified");
+            attribute.invalidIf(attribute.size() != 1, "exactly one value must be specified");
             attribute.get("string").limitLength(MAX_VALUE_LENGTH);
             Field version = attribute.get("version");
             version.limitLength(MAX_VALUE_LENGTH);
@@ -99,13 +83,11 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode slice, ObjectNode old) {
-        Field spec = Field.of(slice).get("spec");
-        spec.errors().addAll(validateCreate(slice));
+    public void validateUpdate(Field slice, Field old) {
+        Field spec = slice.get("spec");
+        validateCreate(slice);
         Stream.of("driver", "nodeName", "pool.name")
                 .map(path -> path.split("\\."))
-                .forEach(path ->
-                        spec.get(path).requireUnchanged(Field.of(old).get("spec").get(path)));
-        return spec.causes();
+                .forEach(path -> spec.get(path).requireUnchanged(old.get("spec").get(path)));
     }
 }

@@ -2,10 +2,7 @@ package dev.kaptan.api.model.builtin.event;
 
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,15 +30,9 @@ public final class CoreEventStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        Field event = Field.of(object);
-        validate(event, "reportingComponent");
-        return event.causes();
-    }
+    public void validateCreate(Field event) {
 
-    @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return validateCreate(object);
+        validate(event, "reportingComponent");
     }
 
     /**
@@ -59,8 +50,7 @@ public final class CoreEventStrategy implements KindStrategy {
                         ? own.is("default") || isTimed && own.is("kube-system")
                         : isTimed || own.is(involved.text());
         if (!fits) {
-            event.errors()
-                    .invalid(involved.path(), involved.text(), "does not match event.namespace");
+            involved.invalid(involved.text(), "does not match event.namespace");
         }
         if (isTimed) {
             Field controller = event.get("reportingComponent").reportedAt(controllerPath);
@@ -78,7 +68,7 @@ public final class CoreEventStrategy implements KindStrategy {
 
     private static void limit(Field field, int max) {
         if (field.text().getBytes(StandardCharsets.UTF_8).length > max) {
-            field.errors().invalid(field.path(), "", "can have at most " + max + " characters");
+            field.invalid("", "can have at most " + max + " characters");
         }
     }
 }

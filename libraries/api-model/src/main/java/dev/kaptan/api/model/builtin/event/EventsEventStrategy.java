@@ -2,10 +2,7 @@ package dev.kaptan.api.model.builtin.event;
 
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.StorageConversion;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,35 +37,33 @@ public final class EventsEventStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
+    public void validateCreate(Field object) {
         Field event = validated(object);
         validateSeries(event.get("series"));
         event.get("eventTime").require();
         Field type = event.get("type");
         if (!type.is("Normal") && !type.is("Warning")) {
-            event.errors().invalid("type", "", "has invalid value: " + type.text());
+            type.invalid("", "has invalid value: " + type.text());
         }
         DEPRECATED.stream()
                 .filter(name -> !event.get(name).isEmpty())
-                .forEach(name -> event.errors().invalid(name, "", "needs to be unset"));
-        return event.causes();
+                .forEach(name -> event.get(name).invalid("", "needs to be unset"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode oldObject) {
+    public void validateUpdate(Field object, Field oldObject) {
         Field event = validated(object);
-        Field old = Field.of(CONVERSION.toStored(oldObject));
+        Field old = Field.of(CONVERSION.toStored(oldObject.object()));
         validateSeries(event.get("series"));
         Stream.concat(IMMUTABLE.stream(), DEPRECATED.stream())
                 .forEach(name -> event.get(name).requireUnchanged(old.get(name)));
         event.get("reportingComponent")
                 .reportedAt("reportingController")
                 .requireUnchanged(old.get("reportingComponent"));
-        return event.causes();
     }
 
-    private static Field validated(ObjectNode object) {
-        Field event = Field.of(CONVERSION.toStored(object));
+    private static Field validated(Field object) {
+        Field event = object.with(CONVERSION.toStored(object.object()));
         CoreEventStrategy.validate(event, "reportingController");
         return event;
     }

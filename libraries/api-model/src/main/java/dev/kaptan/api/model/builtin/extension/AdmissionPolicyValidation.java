@@ -1,16 +1,10 @@
 package dev.kaptan.api.model.builtin.extension;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Validation shared by validating and mutating admission policies and their bindings. CEL
@@ -24,124 +18,84 @@ final class AdmissionPolicyValidation {
     private AdmissionPolicyValidation() {}
 
     /** Validates the spec fields that both kinds of policy have. */
-    static void validatePolicy(JsonNode spec, FieldErrors errors) {
-        if (spec.path("paramKind").isObject()) {
-            validateParamKind(spec.path("paramKind"), errors);
+    static void validatePolicy(Field spec) {
+        if (spec.has("paramKind")) {
+            validateParamKind(spec.get("paramKind"));
         }
-        JsonNode match = spec.path("matchConstraints");
-        if (!match.isObject()) {
-            errors.required("spec.matchConstraints");
+        Field match = spec.get("matchConstraints");
+        if (match.isSet()) {
+            validateMatchResources(match);
+            match.get("resourceRules").require();
         } else {
-            validateMatchResources(match, "spec.matchConstraints", errors);
-            if (match.path("resourceRules").isEmpty()) {
-                errors.required("spec.matchConstraints.resourceRules");
-            }
+            match.required("");
         }
-        new Field(spec, "spec", errors)
-                .get("variables").items().stream()
-                        .map(variable -> variable.get("name"))
-                        .filter(name -> !name.isEmpty())
-                        .forEach(name ->
-                                name.invalidIf(
-                                        !name.text().matches("[_a-zA-Z]\\w*"),
-                                        "name is not a valid CEL identifier"));
-        AdmissionRuleValidation.validateMatchConditions(
-                Json.objectsAt(spec, "matchConditions"), "spec.matchConditions", errors);
+        for (Field variable : spec.get("variables").items()) {
+            Field name = variable.get("name");
+            name.invalidIf(
+                    !name.isEmpty() && !name.text().matches("[_a-zA-Z]\\w*"),
+                    "name is not a valid CEL identifier");
+        }
+        AdmissionRuleValidation.validateMatchConditions(spec.get("matchConditions"));
     }
 
     /** Validates a policy binding's spec, except for {@code validationActions}. */
-    static void validateBinding(JsonNode spec, FieldErrors errors) {
-        String policy = Json.text(spec, "policyName");
-        errors.requireValidName("spec.policyName", policy, NameValidation::dnsSubdomain);
-        if (spec.path("paramRef").isObject()) {
-            validateParamRef(spec.path("paramRef"), errors);
+    static void validateBinding(Field spec) {
+        spec.get("policyName").checkRequired(NameValidation::dnsSubdomain);
+        if (spec.has("paramRef")) {
+            validateParamRef(spec.get("paramRef"));
         }
-        validateMatchResources(spec.path("matchResources"), "spec.matchResources", errors);
+        validateMatchResources(spec.get("matchResources"));
     }
 
     /** Rejects rules that match DELETE, because a delete request has no object to mutate. */
-    static void validateMutatingOperations(JsonNode match, String path, FieldErrors errors) {
-        for (ObjectNode rule : Json.objectsAt(match, "resourceRules")) {
-            for (JsonNode operation : rule.path("operations")) {
-                String text = operation.asString("");
-                if (!MUTATING_OPERATIONS.contains(text)) {
-                    errors.notSupported(
-                            path + ".resourceRules.operations", text, MUTATING_OPERATIONS);
-                }
+    static void validateMutatingOperations(Field match) {
+        Field reported = match.get("resourceRules", "operations");
+        for (Field rule : match.get("resourceRules").items()) {
+            for (Field operation : rule.get("operations").items()) {
+                operation.reportedAt(reported).requireOneOf(MUTATING_OPERATIONS);
             }
         }
     }
 
-    private static void validateParamKind(JsonNode kind, FieldErrors errors) {
-        String version = Json.text(kind, "apiVersion");
-        String name = Json.text(kind, "kind");
+    private static void validateParamKind(Field kind) {
+        Field apiVersion = kind.get("apiVersion");
+        String version = apiVersion.text();
+        int slash = version.indexOf('/');
         if (version.isEmpty()) {
-            errors.required("spec.paramKind.apiVersion");
-        } else if (version.indexOf('/') != version.lastIndexOf('/')) {
-            errors.invalid(
-                    "spec.paramKind.apiVersion",
-                    version,
-                    "unexpected GroupVersion string: " + version);
+            apiVersion.required("");
+        } else if (slash != version.lastIndexOf('/')) {
+            apiVersion.invalid("unexpected GroupVersion string: " + version);
         } else {
-            int slash = version.indexOf('/');
             if (slash > 0) {
-                errors.invalid(
-                        "spec.paramKind.apiVersion",
-                        version,
-                        NameValidation.dnsSubdomain(version.substring(0, slash)));
+                NameValidation.dnsSubdomain(version.substring(0, slash))
+                        .forEach(apiVersion::invalid);
             }
-            errors.invalid(
-                    "spec.paramKind.apiVersion",
-                    version,
-                    NameValidation.dns1035Label(version.substring(slash + 1)));
+            NameValidation.dns1035Label(version.substring(slash + 1)).forEach(apiVersion::invalid);
         }
-        if (name.isEmpty()) {
-            errors.required("spec.paramKind.kind");
-        } else {
-            List<String> wrong = NameValidation.dns1035Label(name.toLowerCase(Locale.ROOT));
-            if (!wrong.isEmpty()) {
-                errors.invalid(
-                        "spec.paramKind.kind",
-                        name,
-                        "may have mixed case, but should otherwise match: "
-                                + String.join(",", wrong));
-            }
-        }
+        kind.get("kind").checkRequired(NameValidation::kind);
     }
 
-    private static void validateParamRef(JsonNode reference, FieldErrors errors) {
-        String path = "spec.paramRef";
-        String name = Json.text(reference, "name");
-        boolean selects = reference.path("selector").isObject();
-        if (!name.isEmpty()) {
-            errors.invalid(path + ".name", name, NameValidation.pathSegment(name));
+    private static void validateParamRef(Field reference) {
+        Field name = reference.get("name");
+        Field selector = reference.get("selector");
+        name.checkIfNotEmpty(NameValidation::pathSegment);
+        LabelSelectorValidation.validate(selector);
+        if (selector.isSet() && !name.isEmpty()) {
+            name.forbidden("name and selector are mutually exclusive");
+            selector.forbidden("name and selector are mutually exclusive");
         }
-        if (selects) {
-            LabelSelectorValidation.validate(
-                    reference.path("selector"), path + ".selector", errors);
-        }
-        if (selects && !name.isEmpty()) {
-            errors.forbidden(path + ".name", "name and selector are mutually exclusive");
-            errors.forbidden(path + ".selector", "name and selector are mutually exclusive");
-        } else if (!selects && name.isEmpty()) {
-            errors.required(path, "one of name or selector must be specified");
-        }
-        if (Json.text(reference, "parameterNotFoundAction").isEmpty()) {
-            errors.required(path + ".parameterNotFoundAction");
-        }
+        reference.requiredIf(
+                !selector.isSet() && name.isEmpty(), "one of name or selector must be specified");
+        reference.get("parameterNotFoundAction").require();
     }
 
-    private static void validateMatchResources(JsonNode match, String path, FieldErrors errors) {
-        LabelSelectorValidation.validate(
-                match.path("namespaceSelector"), path + ".namespaceSelector", errors);
-        LabelSelectorValidation.validate(
-                match.path("objectSelector"), path + ".objectSelector", errors);
+    private static void validateMatchResources(Field match) {
+        LabelSelectorValidation.validate(match.get("namespaceSelector"));
+        LabelSelectorValidation.validate(match.get("objectSelector"));
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
-            List<ObjectNode> rules = Json.objectsAt(match, list);
-            for (int i = 0; i < rules.size(); i++) {
-                AdmissionRuleValidation.validate(
-                        rules.get(i), path + "." + list + "[" + i + "].", errors);
-                Field names = new Field(match, path, errors).get(list).item(i).get("resourceNames");
+            for (Field rule : match.get(list).items()) {
+                AdmissionRuleValidation.validate(rule);
+                Field names = rule.get("resourceNames");
                 names.requireUnique(name -> name);
                 names.items().forEach(name -> name.check(NameValidation::pathSegment));
             }

@@ -4,10 +4,8 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Instant;
@@ -65,97 +63,58 @@ public final class ApiServiceStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode apiService) {
-        var errors = new FieldErrors();
-        JsonNode spec = apiService.path("spec");
-        String group = Json.text(spec, "group");
-        String version = Json.text(spec, "version");
-        String name = Json.text(apiService, "metadata", "name");
-        String needed = version + "." + group;
-        if (!name.equals(needed)) {
-            errors.invalid(
-                    "metadata.name",
-                    name,
-                    "must be `spec.version+\".\"+spec.group`: \"" + needed + "\"");
-        }
-        if (group.isEmpty() && !version.equals("v1")) {
-            errors.required(
-                    "spec.group", "only v1 may have an empty group and it better be legacy kube");
-        } else if (!group.isEmpty()) {
-            errors.invalid("spec.group", group, NameValidation.dnsSubdomain(group));
-        }
-        errors.invalid("spec.version", version, NameValidation.dns1035Label(version));
-        validatePriority(spec, "groupPriorityMinimum", MAX_GROUP_PRIORITY, errors);
-        validatePriority(spec, "versionPriority", MAX_VERSION_PRIORITY, errors);
-        if (spec.path("service").isObject()) {
-            validateRemote(spec, errors);
+    public void validateCreate(Field apiService) {
+        Field spec = apiService.get("spec");
+        Field group = spec.get("group");
+        Field version = spec.get("version");
+        Field name = apiService.get("metadata", "name").or("");
+        String needed = version.text() + "." + group.text();
+        name.invalidIf(
+                !name.is(needed), "must be `spec.version+\".\"+spec.group`: \"" + needed + "\"");
+        group.requiredIf(
+                group.isEmpty() && !version.is("v1"),
+                "only v1 may have an empty group and it better be legacy kube");
+        group.checkIfNotEmpty(NameValidation::dnsSubdomain);
+        version.check(NameValidation::dns1035Label);
+        String range = "must be positive and less than ";
+        spec.get("groupPriorityMinimum")
+                .requireBetween(1, MAX_GROUP_PRIORITY, range + MAX_GROUP_PRIORITY);
+        spec.get("versionPriority")
+                .requireBetween(1, MAX_VERSION_PRIORITY, range + MAX_VERSION_PRIORITY);
+        if (spec.has("service")) {
+            validateRemote(spec);
         } else {
-            validateLocal(spec, errors);
-        }
-        return errors.causes();
-    }
-
-    private static void validatePriority(JsonNode spec, String field, int max, FieldErrors errors) {
-        long priority = spec.path(field).asLong(0);
-        if (priority <= 0 || priority > max) {
-            errors.invalid("spec." + field, priority, "must be positive and less than " + max);
+            validateLocal(spec);
         }
     }
 
-    private static void validateRemote(JsonNode spec, FieldErrors errors) {
-        for (String field : List.of("namespace", "name")) {
-            if (Json.text(spec, "service", field).isEmpty()) {
-                errors.required("spec.service." + field);
-            }
-        }
-        long port = Json.at(spec, "service", "port").asLong(0);
-        if (port < 1 || port > MAX_PORT) {
-            errors.invalid(
-                    "spec.service.port",
-                    port,
-                    "port is not valid: must be between 1 and 65535, inclusive");
-        }
-        if (skipsTlsVerification(spec) && !Json.text(spec, "caBundle").isEmpty()) {
-            errors.invalidValue(
-                    "spec.insecureSkipTLSVerify", true, "may not be true if caBundle is present");
-        }
+    private static void validateRemote(Field spec) {
+        spec.get("service", "namespace").require();
+        spec.get("service", "name").require();
+        spec.get("service", "port")
+                .requireBetween(
+                        1, MAX_PORT, "port is not valid: must be between 1 and 65535, inclusive");
+        Field insecure = spec.get("insecureSkipTLSVerify");
+        insecure.invalidIf(
+                insecure.flag() && !spec.get("caBundle").isEmpty(),
+                "may not be true if caBundle is present");
     }
 
-    private static void validateLocal(JsonNode spec, FieldErrors errors) {
-        String bundle = Json.text(spec, "caBundle");
+    private static void validateLocal(Field spec) {
+        Field bundle = spec.get("caBundle");
         if (!bundle.isEmpty()) {
-            errors.invalid(
-                    "spec.caBundle",
-                    Base64.getMimeDecoder().decode(bundle).length + " bytes",
+            bundle.invalid(
+                    Base64.getMimeDecoder().decode(bundle.text()).length + " bytes",
                     "local APIServices may not have a caBundle");
         }
-        if (skipsTlsVerification(spec)) {
-            errors.invalidValue(
-                    "spec.insecureSkipTLSVerify",
-                    true,
-                    "local APIServices may not have insecureSkipTLSVerify");
-        }
-    }
-
-    private static boolean skipsTlsVerification(JsonNode spec) {
-        return spec.path("insecureSkipTLSVerify").asBoolean(false);
+        Field insecure = spec.get("insecureSkipTLSVerify");
+        insecure.invalidIf(insecure.flag(), "local APIServices may not have insecureSkipTLSVerify");
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode apiService, ObjectNode old) {
-        return validateCreate(apiService);
-    }
-
-    @Override
-    public List<Cause> validateStatusUpdate(ObjectNode apiService, ObjectNode old) {
-        var errors = new FieldErrors();
-        List<ObjectNode> conditions = Json.objectsAt(apiService, "status", "conditions");
-        for (int i = 0; i < conditions.size(); i++) {
-            String status = Json.text(conditions.get(i), "status");
-            if (!STATUSES.contains(status)) {
-                errors.notSupported("status.conditions[" + i + "].status", status, STATUSES);
-            }
+    public void validateStatusUpdate(Field apiService, Field old) {
+        for (Field condition : apiService.get("status", "conditions").items()) {
+            condition.get("status").requireOneOf(STATUSES);
         }
-        return errors.causes();
     }
 }

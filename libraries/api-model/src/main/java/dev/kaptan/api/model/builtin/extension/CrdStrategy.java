@@ -4,7 +4,7 @@ import dev.kaptan.api.model.custom.CrdValidator;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +36,13 @@ public final class CrdStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode crd) {
-        return rules.validateCreate(crd);
+    public void validateCreate(Field crd) {
+        rules.validateCreate(crd);
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode crd, ObjectNode old) {
-        return rules.validateUpdate(crd, old);
+    public void validateUpdate(Field crd, Field old) {
+        rules.validateUpdate(crd, old);
     }
 
     @Override
@@ -73,8 +73,8 @@ public final class CrdStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode crd, ObjectNode old) {
-        return rules.validateStatusUpdate(crd);
+    public void validateStatusUpdate(Field crd, Field old) {
+        rules.validateStatusUpdate(crd);
     }
 
     /**

@@ -1,11 +1,7 @@
 package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.kind.GenerationStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.HashSet;
 import java.util.List;
@@ -22,44 +18,26 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode binding) {
-        var errors = new FieldErrors();
-        JsonNode spec = binding.path("spec");
-        AdmissionPolicyValidation.validateBinding(spec, errors);
+    public void validateCreate(Field binding) {
+        Field spec = binding.get("spec");
+        AdmissionPolicyValidation.validateBinding(spec);
         if (mutating) {
-            AdmissionPolicyValidation.validateMutatingOperations(
-                    spec.path("matchResources"), "spec.matchResources", errors);
+            AdmissionPolicyValidation.validateMutatingOperations(spec.get("matchResources"));
         } else {
-            validateActions(spec.path("validationActions"), errors);
+            validateActions(spec.get("validationActions"));
         }
-        return errors.causes();
     }
 
-    @Override
-    public List<Cause> validateUpdate(ObjectNode binding, ObjectNode old) {
-        return validateCreate(binding);
-    }
-
-    private static void validateActions(JsonNode actions, FieldErrors errors) {
-        String path = "spec.validationActions";
+    private static void validateActions(Field actions) {
         var seen = new HashSet<String>();
-        for (int i = 0; i < actions.size(); i++) {
-            String action = actions.get(i).asString("");
-            if (!ACTIONS.contains(action)) {
-                errors.notSupported(path + "[" + i + "]", action, ACTIONS);
-            }
-            if (!seen.add(action)) {
-                errors.duplicate(path + "[" + i + "]", action);
-            }
+        for (Field action : actions.items()) {
+            action.requireOneOf(ACTIONS);
+            action.requireNew(seen);
         }
-        if (seen.isEmpty()) {
-            errors.required(path, "at least one validation action is required");
-        } else if (seen.contains("Deny") && seen.contains("Warn")) {
-            errors.invalidValue(
-                    path,
-                    actions,
-                    "must not contain both Deny and Warn (repeating the same validation failure"
-                            + " information in the API response and headers serves no purpose)");
-        }
+        actions.require("at least one validation action is required");
+        actions.invalidIf(
+                seen.contains("Deny") && seen.contains("Warn"),
+                "must not contain both Deny and Warn (repeating the same validation failure"
+                        + " information in the API response and headers serves no purpose)");
     }
 }

@@ -1,15 +1,11 @@
 package dev.kaptan.api.model.builtin.extension;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
@@ -26,59 +22,43 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
             List.of("Forbidden", "Invalid", "RequestEntityTooLarge", "Unauthorized");
 
     @Override
-    public List<Cause> validateCreate(ObjectNode policy) {
-        var errors = new FieldErrors();
-        JsonNode spec = policy.path("spec");
-        AdmissionPolicyValidation.validatePolicy(spec, errors);
-        List<ObjectNode> validations = Json.objectsAt(spec, "validations");
-        List<ObjectNode> annotations = Json.objectsAt(spec, "auditAnnotations");
+    public void validateCreate(Field policy) {
+        Field spec = policy.get("spec");
+        AdmissionPolicyValidation.validatePolicy(spec);
+        Field validations = spec.get("validations");
+        Field annotations = spec.get("auditAnnotations");
         if (validations.isEmpty() && annotations.isEmpty()) {
             String detail = "validations or auditAnnotations must contain at least one item";
-            errors.required("spec.validations", detail);
-            errors.required("spec.auditAnnotations", detail);
+            validations.required(detail);
+            annotations.required(detail);
         }
-        for (int i = 0; i < validations.size(); i++) {
-            checkValidation(validations.get(i), "spec.validations[" + i + "].", errors);
-        }
-        checkAuditAnnotations(annotations, Json.text(policy, "metadata", "name"), errors);
-        return errors.causes();
+        validations.items().forEach(ValidatingPolicyStrategy::checkValidation);
+        checkAuditAnnotations(annotations, policy.get("metadata", "name").text());
     }
 
-    @Override
-    public List<Cause> validateUpdate(ObjectNode policy, ObjectNode old) {
-        return validateCreate(policy);
-    }
-
-    private static void checkValidation(ObjectNode validation, String path, FieldErrors errors) {
-        String message = Json.text(validation, "message");
-        if (!message.isEmpty() && message.isBlank()) {
-            errors.invalid(path + "message", message, "message must be non-empty if specified");
-        } else if (message.strip().lines().count() > 1) {
-            errors.invalid(path + "message", message, "message must not contain line breaks");
-        }
-        String reason = Json.text(validation, "reason");
-        if (validation.has("reason") && !REASONS.contains(reason)) {
-            errors.notSupported(path + "reason", reason, REASONS);
+    private static void checkValidation(Field validation) {
+        Field message = validation.get("message");
+        message.invalidIf(
+                !message.isEmpty() && message.text().isBlank(),
+                "message must be non-empty if specified");
+        message.invalidIf(
+                message.text().strip().lines().count() > 1, "message must not contain line breaks");
+        if (validation.has("reason")) {
+            validation.get("reason").requireOneOf(REASONS);
         }
     }
 
-    private static void checkAuditAnnotations(
-            List<ObjectNode> annotations, String policy, FieldErrors errors) {
+    private static void checkAuditAnnotations(Field annotations, String policy) {
         if (annotations.size() > MAX_ANNOTATIONS) {
-            errors.invalidValue(
-                    "spec.auditAnnotations",
-                    annotations,
+            annotations.invalidValue(
+                    annotations.value().valueStream().toList(),
                     "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
         }
         var seen = new HashSet<String>();
-        for (int i = 0; i < annotations.size(); i++) {
-            String path = "spec.auditAnnotations[" + i + "].key";
-            String key = Json.text(annotations.get(i), "key");
-            String whole = policy + "/" + key;
-            errors.invalid(path, whole, NameValidation.qualifiedName(whole));
-            if (!seen.add(key)) {
-                errors.duplicate(path, key);
-            }
+        for (Field annotation : annotations.items()) {
+            Field key = annotation.get("key");
+            key.check(policy + "/" + key.text(), NameValidation::qualifiedName);
+            key.requireNew(seen);
         }
     }
 
@@ -89,16 +69,14 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode policy, ObjectNode old) {
-        Field status = Field.of(policy).get("status");
+    public void validateStatusUpdate(Field policy, Field old) {
+        Field status = policy.get("status");
         status.get("typeChecking", "expressionWarnings")
                 .items()
                 .forEach(warning -> {
                     warning.get("fieldRef").require();
                     warning.get("warning").require();
                 });
-        ConditionValidation.validate(
-                status.get("conditions").value(), "status.conditions", status.errors());
-        return status.causes();
+        ConditionValidation.validate(status.get("conditions"));
     }
 }

@@ -1,13 +1,9 @@
 package dev.kaptan.api.model.builtin.extension;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.net.URI;
-import java.util.List;
 
 /** Validates a webhook's {@code clientConfig}: a URL or a Service reference. */
 final class WebhookClientConfigValidation {
@@ -17,79 +13,69 @@ final class WebhookClientConfigValidation {
 
     private WebhookClientConfigValidation() {}
 
-    static void validate(JsonNode client, String path, FieldErrors errors) {
-        JsonNode url = client.path("url");
-        JsonNode service = client.path("service");
-        if (url.isString() == service.isObject()) {
-            errors.required(path, "exactly one of url or service is required");
-        } else if (url.isString()) {
-            validateUrl(url.asString(), path + ".url", errors);
+    static void validate(Field client) {
+        if (client.has("url") == client.has("service")) {
+            client.required("exactly one of url or service is required");
+        } else if (client.has("url")) {
+            validateUrl(client.get("url"));
         } else {
-            validateService(service, path + ".service.", errors);
+            validateService(client.get("service"));
         }
     }
 
-    private static void validateUrl(String text, String path, FieldErrors errors) {
+    private static void validateUrl(Field url) {
         URI uri;
         try {
-            uri = URI.create(text);
+            uri = URI.create(url.text());
         } catch (IllegalArgumentException e) {
-            errors.required(path, "url must be a valid URL: " + e.getMessage() + FORMAT_HINT);
+            url.required("url must be a valid URL: " + e.getMessage() + FORMAT_HINT);
             return;
         }
         if (!"https".equals(uri.getScheme())) {
             String scheme = uri.getScheme() == null ? "" : uri.getScheme();
-            errors.invalid(path, scheme, "'https' is the only allowed URL scheme" + FORMAT_HINT);
+            url.invalid(scheme, "'https' is the only allowed URL scheme" + FORMAT_HINT);
         }
         if (uri.getAuthority() == null) {
-            errors.invalid(path, "", "host must be specified" + FORMAT_HINT);
+            url.invalid("", "host must be specified" + FORMAT_HINT);
         }
         if (uri.getUserInfo() != null) {
-            errors.invalid(path, uri.getUserInfo(), "user information is not permitted in the URL");
+            url.invalid(uri.getUserInfo(), "user information is not permitted in the URL");
         }
         if (uri.getFragment() != null && !uri.getFragment().isEmpty()) {
-            errors.invalid(path, uri.getFragment(), "fragments are not permitted in the URL");
+            url.invalid(uri.getFragment(), "fragments are not permitted in the URL");
         }
         if (uri.getQuery() != null && !uri.getQuery().isEmpty()) {
-            errors.invalid(path, uri.getQuery(), "query parameters are not permitted in the URL");
+            url.invalid(uri.getQuery(), "query parameters are not permitted in the URL");
         }
     }
 
-    private static void validateService(JsonNode service, String path, FieldErrors errors) {
-        if (Json.text(service, "name").isEmpty()) {
-            errors.required(path + "name", "service name is required");
-        }
-        if (Json.text(service, "namespace").isEmpty()) {
-            errors.required(path + "namespace", "service namespace is required");
-        }
-        long port = service.path("port").asLong(HTTPS);
-        List<String> wrong = NameValidation.portNumber(port);
-        if (!wrong.isEmpty()) {
-            errors.invalid(path + "port", port, "port is not valid: " + String.join(",", wrong));
-        }
-        validateUrlPath(Json.text(service, "path"), path + "path", errors);
+    private static void validateService(Field service) {
+        service.get("name").require("service name is required");
+        service.get("namespace").require("service namespace is required");
+        Field port = service.get("port").or(HTTPS);
+        NameValidation.portNumber(port.number())
+                .forEach(wrong -> port.invalid("port is not valid: " + wrong));
+        validateUrlPath(service.get("path"));
     }
 
-    private static void validateUrlPath(String text, String path, FieldErrors errors) {
+    private static void validateUrlPath(Field path) {
+        String text = path.text();
         if (text.isEmpty() || text.equals("/")) {
             return;
         }
         if (text.equals("//")) {
-            errors.invalid(path, text, "segment[0] may not be empty");
+            path.invalid("segment[0] may not be empty");
             return;
         }
-        if (!text.startsWith("/")) {
-            errors.invalid(path, text, "must start with a '/'");
-        }
+        path.invalidIf(!text.startsWith("/"), "must start with a '/'");
         String[] segments = text.substring(1).replaceFirst("/$", "").split("/", -1);
         for (int i = 0; i < segments.length; i++) {
             String segment = "segment[" + i + "]";
             if (segments[i].isEmpty()) {
-                errors.invalid(path, text, segment + " may not be empty");
-                continue;
-            }
-            for (String errorMessage : NameValidation.dnsSubdomain(segments[i])) {
-                errors.invalid(path, text, segment + ": " + errorMessage);
+                path.invalid(segment + " may not be empty");
+            } else {
+                NameValidation.dnsSubdomain(segments[i])
+                        .forEach(wrong -> path.invalid(segment + ": " + wrong));
             }
         }
     }

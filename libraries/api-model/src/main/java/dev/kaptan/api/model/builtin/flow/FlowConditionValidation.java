@@ -1,11 +1,6 @@
 package dev.kaptan.api.model.builtin.flow;
 
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /**
  * Validates the conditions of FlowSchemas and PriorityLevelConfigurations, which need only a
@@ -14,10 +9,9 @@ import java.util.List;
 final class FlowConditionValidation {
     private FlowConditionValidation() {}
 
-    static List<Cause> validate(ObjectNode object) {
-        Field conditions = Field.of(object).get("status", "conditions");
+    static void validate(Field object) {
+        Field conditions = object.get("status", "conditions");
         conditions.requireUnique(condition -> condition.get("type"));
         conditions.items().forEach(condition -> condition.get("type").require());
-        return conditions.causes();
     }
 }

@@ -1,9 +1,7 @@
 package dev.kaptan.api.model.builtin.flow;
 
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
@@ -15,39 +13,31 @@ final class FlowSchemaSubjectValidation {
 
     private FlowSchemaSubjectValidation() {}
 
-    static void validate(JsonNode subject, String path, FieldErrors errors) {
-        String kind = subject.path("kind").asString("");
-        if (!KINDS.contains(kind)) {
+    static void validate(Field subject) {
+        Field kind = subject.get("kind");
+        if (!KINDS.contains(kind.text())) {
             return; // schema validation reports this
         }
         for (String each : KINDS) {
-            String field = Character.toLowerCase(each.charAt(0)) + each.substring(1);
-            if (each.equals(kind) && !subject.has(field)) {
-                errors.required(
-                        path + "." + field,
-                        "%s is required when subject kind is '%s'".formatted(field, each));
-            } else if (!each.equals(kind) && subject.has(field)) {
-                errors.forbidden(
-                        path + "." + field,
-                        "%s is forbidden when subject kind is not '%s'".formatted(field, each));
+            String name = Character.toLowerCase(each.charAt(0)) + each.substring(1);
+            Field field = subject.get(name);
+            if (kind.is(each)) {
+                field.requiredIf(
+                        !field.isSet(),
+                        "%s is required when subject kind is '%s'".formatted(name, each));
+            } else {
+                field.forbidIfSet(
+                        "%s is forbidden when subject kind is not '%s'".formatted(name, each));
             }
         }
-        if (subject.has("serviceAccount") && kind.equals("ServiceAccount")) {
-            validateServiceAccount(
-                    subject.path("serviceAccount"), path + ".serviceAccount", errors);
-        }
-    }
-
-    private static void validateServiceAccount(JsonNode account, String path, FieldErrors errors) {
-        String name = account.path("name").asString("");
-        if (!name.isEmpty() && !name.equals("*")) {
-            errors.invalid(path + ".name", name, NameValidation.dnsSubdomain(name));
-        }
-        String namespace = account.path("namespace").asString("");
-        if (namespace.isEmpty()) {
-            errors.required(path + ".namespace", "must specify namespace for service account");
-        } else {
-            errors.invalid(path + ".namespace", namespace, NameValidation.dnsLabel(namespace));
+        Field account = subject.get("serviceAccount");
+        if (account.isSet() && kind.is("ServiceAccount")) {
+            if (!account.get("name").is("*")) {
+                account.get("name").checkIfNotEmpty(NameValidation::dnsSubdomain);
+            }
+            account.get("namespace")
+                    .checkRequired(
+                            NameValidation::dnsLabel, "must specify namespace for service account");
         }
     }
 }

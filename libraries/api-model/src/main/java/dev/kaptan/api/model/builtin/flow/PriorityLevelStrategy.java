@@ -1,12 +1,9 @@
 package dev.kaptan.api.model.builtin.flow;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -25,91 +22,66 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
     private static final long MAX_QUEUES = 10_000_000;
 
     @Override
-    public List<Cause> validateCreate(ObjectNode level) {
-        var errors = new FieldErrors();
-        JsonNode spec = level.path("spec");
-        String type = spec.path("type").asString("");
-        boolean exempt = type.equals("Exempt");
-        if (Json.text(level, "metadata", "name").equals(EXEMPT) != exempt) {
-            errors.invalid("spec.type", type, "must be 'Exempt' if and only if `name` is 'exempt'");
-        }
+    public void validateCreate(Field level) {
+        Field spec = level.get("spec");
+        Field type = spec.get("type").or("");
+        type.invalidIf(
+                level.get("metadata", "name").is(EXEMPT) != type.is("Exempt"),
+                "must be 'Exempt' if and only if `name` is 'exempt'");
         if (type.isEmpty()) {
-            errors.notSupported("spec.type", "", List.of("Exempt", "Limited"));
-        } else if (exempt) {
-            if (spec.has("limited")) {
-                errors.forbidden("spec.limited", "must be nil if the type is not Limited");
-            }
-            validateShares(spec.path(EXEMPT), "spec.exempt", errors);
-        } else if (type.equals("Limited")) {
-            if (spec.has(EXEMPT)) {
-                errors.forbidden("spec.exempt", "must be nil if the type is Limited");
-            }
-            validateLimited(spec.path("limited"), errors);
+            type.requireOneOf("Exempt", "Limited");
+        } else if (type.is("Exempt")) {
+            spec.get("limited").forbidIfSet("must be nil if the type is not Limited");
+            validateShares(spec.get(EXEMPT));
+        } else if (type.is("Limited")) {
+            spec.get(EXEMPT).forbidIfSet("must be nil if the type is Limited");
+            validateLimited(spec.get("limited"));
         }
-        return errors.causes();
     }
 
-    private static void validateLimited(JsonNode limited, FieldErrors errors) {
-        if (limited.isMissingNode()) {
-            errors.required("spec.limited", "must not be empty when type is Limited");
+    private static void validateLimited(Field limited) {
+        if (!limited.isSet()) {
+            limited.required("must not be empty when type is Limited");
             return;
         }
-        validateShares(limited, "spec.limited", errors);
-        long borrowing = limited.path("borrowingLimitPercent").asLong(0);
-        if (borrowing < 0) {
-            errors.invalid(
-                    "spec.limited.borrowingLimitPercent",
-                    borrowing,
-                    "if specified, must be a non-negative integer");
-        }
-        validateLimitResponse(limited.path("limitResponse"), "spec.limited.limitResponse", errors);
+        validateShares(limited);
+        Field borrowing = limited.get("borrowingLimitPercent");
+        borrowing.invalidIf(borrowing.number() < 0, "if specified, must be a non-negative integer");
+        validateLimitResponse(limited.get("limitResponse"));
     }
 
-    private static void validateShares(JsonNode level, String path, FieldErrors errors) {
-        long shares = level.path("nominalConcurrencyShares").asLong(0);
-        if (shares < 0) {
-            errors.invalid(
-                    path + ".nominalConcurrencyShares", shares, "must be a non-negative integer");
-        }
-        long lendable = level.path("lendablePercent").asLong(0);
-        if (lendable < 0 || lendable > 100) {
-            errors.invalid(
-                    path + ".lendablePercent", lendable, "must be between 0 and 100, inclusive");
-        }
+    private static void validateShares(Field level) {
+        Field shares = level.get("nominalConcurrencyShares");
+        shares.invalidIf(shares.number() < 0, "must be a non-negative integer");
+        level.get("lendablePercent").requireBetween(0, 100);
     }
 
-    private static void validateLimitResponse(JsonNode response, String path, FieldErrors errors) {
-        boolean queuing = response.has("queuing");
-        if (Json.text(response, "type").isEmpty()) {
-            errors.notSupported(path + ".type", "", List.of("Queue", "Reject"));
-        } else if (response.path("type").asString("").equals("Reject") && queuing) {
-            errors.forbidden(
-                    path + ".queuing", "must be nil if limited.limitResponse.type is not Limited");
-        } else if (response.path("type").asString("").equals("Queue") && !queuing) {
-            errors.required(
-                    path + ".queuing",
-                    "must not be empty if limited.limitResponse.type is Limited");
-        } else if (queuing) {
-            validateQueuing(response.path("queuing"), path + ".queuing", errors);
+    private static void validateLimitResponse(Field response) {
+        Field type = response.get("type");
+        Field queuing = response.get("queuing");
+        if (type.isEmpty()) {
+            type.requireOneOf("Queue", "Reject");
+        } else if (type.is("Reject")) {
+            queuing.forbidIfSet("must be nil if limited.limitResponse.type is not Limited");
+        } else if (queuing.isSet()) {
+            validateQueuing(queuing);
+        } else {
+            queuing.requiredIf(
+                    type.is("Queue"), "must not be empty if limited.limitResponse.type is Limited");
         }
     }
 
-    private static void validateQueuing(JsonNode queuing, String path, FieldErrors errors) {
-        requirePositive(queuing, path, "queueLengthLimit", errors);
-        long queues = requirePositive(queuing, path, "queues", errors);
-        if (queues > MAX_QUEUES) {
-            errors.invalid(path + ".queues", queues, "must not be greater than " + MAX_QUEUES);
-        }
-        long hand = requirePositive(queuing, path, "handSize", errors);
+    private static void validateQueuing(Field queuing) {
+        requirePositive(queuing.get("queueLengthLimit"));
+        long queues = requirePositive(queuing.get("queues"));
+        queuing.get("queues")
+                .invalidIf(queues > MAX_QUEUES, "must not be greater than " + MAX_QUEUES);
+        Field handSize = queuing.get("handSize").or(1);
+        long hand = requirePositive(handSize);
         if (hand > queues) {
-            errors.invalid(
-                    path + ".handSize",
-                    hand,
-                    "should not be greater than queues (%d)".formatted(queues));
+            handSize.invalid("should not be greater than queues (%d)".formatted(queues));
         } else if (hand > 0 && Math.ceil(log2(queues) * hand) > HASH_BITS) {
-            errors.invalid(
-                    path + ".handSize",
-                    hand,
+            handSize.invalid(
                     "required entropy bits of deckSize %d and handSize %d should not be greater than %d"
                             .formatted(queues, hand, HASH_BITS));
         }
@@ -119,18 +91,10 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
         return Math.log(number) / Math.log(2);
     }
 
-    private static long requirePositive(
-            JsonNode queuing, String path, String field, FieldErrors errors) {
-        long value = queuing.path(field).asLong(1);
-        if (value <= 0) {
-            errors.invalid(path + "." + field, value, "must be positive");
-        }
+    private static long requirePositive(Field field) {
+        long value = field.or(1).number();
+        field.invalidIf(value <= 0, "must be positive");
         return value;
-    }
-
-    @Override
-    public List<Cause> validateUpdate(ObjectNode level, ObjectNode old) {
-        return validateCreate(level);
     }
 
     @Override
@@ -145,7 +109,7 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
-        return FlowConditionValidation.validate(object);
+    public void validateStatusUpdate(Field object, Field old) {
+        FlowConditionValidation.validate(object);
     }
 }

@@ -3,17 +3,13 @@ package dev.kaptan.api.model.builtin.network;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
-import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,75 +42,43 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode policy) {
-        var errors = new FieldErrors();
-        JsonNode spec = policy.path("spec");
-        LabelSelectorValidation.validate(spec.path("podSelector"), "spec.podSelector", errors);
-        validateRules(spec, "ingress", "from", errors);
-        validateRules(spec, "egress", "to", errors);
-        JsonNode types = spec.path("policyTypes");
-        if (types.size() > TYPES.size()) {
-            errors.invalidValue(
-                    "spec.policyTypes", types, "may not specify more than two policyTypes");
-        }
-        for (int i = 0; i < types.size(); i++) {
-            if (!TYPES.contains(types.get(i).asString(""))) {
-                errors.notSupported(
-                        "spec.policyTypes[" + i + "]", types.get(i).asString(""), TYPES);
-            }
-        }
-        return errors.causes();
+    public void validateCreate(Field policy) {
+        Field spec = policy.get("spec");
+        LabelSelectorValidation.validate(spec.get("podSelector"));
+        validateRules(spec.get("ingress"), "from");
+        validateRules(spec.get("egress"), "to");
+        Field types = spec.get("policyTypes");
+        types.invalidIf(types.size() > TYPES.size(), "may not specify more than two policyTypes");
+        types.items().forEach(type -> type.requireOneOf(TYPES));
     }
 
-    @Override
-    public List<Cause> validateUpdate(ObjectNode policy, ObjectNode old) {
-        return validateCreate(policy);
-    }
-
-    private void validateRules(JsonNode spec, String direction, String peers, FieldErrors errors) {
-        List<ObjectNode> rules = Json.objectsAt(spec, direction);
-        for (int i = 0; i < rules.size(); i++) {
-            String path = "spec.%s[%d]".formatted(direction, i);
-            List<ObjectNode> ports = Json.objectsAt(rules.get(i), "ports");
-            for (int port = 0; port < ports.size(); port++) {
-                validatePort(ports.get(port), path + ".ports[" + port + "]", errors);
-            }
-            List<ObjectNode> ends = Json.objectsAt(rules.get(i), peers);
-            for (int peer = 0; peer < ends.size(); peer++) {
-                validatePeer(ends.get(peer), "%s.%s[%d]".formatted(path, peers, peer), errors);
-            }
+    private void validateRules(Field rules, String peers) {
+        for (Field rule : rules.items()) {
+            rule.get("ports").items().forEach(NetworkPolicyStrategy::validatePort);
+            rule.get(peers).items().forEach(this::validatePeer);
         }
     }
 
-    private static void validatePort(ObjectNode rule, String path, FieldErrors errors) {
-        JsonNode port = rule.path("port");
-        if (port.isNumber()) {
-            NameValidation.portNumber(port.asLong())
-                    .forEach(text -> errors.invalid(path + ".port", port.asLong(), text));
-        } else if (port.isString()) {
-            errors.invalid(
-                    path + ".port", port.asString(), NameValidation.portName(port.asString()));
+    private static void validatePort(Field rule) {
+        Field port = rule.get("port");
+        Field end = rule.get("endPort");
+        if (port.isSet()) {
+            port.checkPort();
         }
-        if (!rule.has("endPort")) {
+        if (!end.isSet()) {
             return;
         }
-        long end = rule.path("endPort").asLong(0);
-        NameValidation.portNumber(end)
-                .forEach(text -> errors.invalid(path + ".endPort", end, text));
-        if (!port.isNumber()) {
-            errors.invalid(
-                    path + ".endPort",
-                    end,
+        end.checkPort();
+        if (!port.value().isNumber()) {
+            end.invalid(
                     "may not be specified when `port` is "
-                            + (port.isMissingNode() ? "not specified" : "non-numeric"));
-        } else if (end < port.asLong()) {
-            errors.invalid(
-                    path + ".endPort", port.asLong(), "must be greater than or equal to `port`");
+                            + (port.isSet() ? "non-numeric" : "not specified"));
+        } else if (end.number() < port.number()) {
+            end.invalidValue(port.number(), "must be greater than or equal to `port`");
         }
     }
 
-    private void validateIpBlock(JsonNode value, String path, FieldErrors errors) {
-        var block = new Field(value, path, errors);
+    private void validateIpBlock(Field block) {
         block.get("cidr").checkRequired(text -> IpFields.cidr(text, release));
         IpPrefix range = IpPrefix.parseLenient(block.get("cidr").text());
         for (Field exception : block.get("except").items()) {
@@ -141,18 +105,15 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
                 .toList();
     }
 
-    private void validatePeer(ObjectNode peer, String path, FieldErrors errors) {
+    private void validatePeer(Field peer) {
         boolean selects = peer.has("podSelector") || peer.has("namespaceSelector");
         if (peer.has("ipBlock")) {
-            if (selects) {
-                errors.forbidden(path, "may not specify both ipBlock and another peer");
-            }
-            validateIpBlock(peer.path("ipBlock"), path + ".ipBlock", errors);
-        } else if (!selects) {
-            errors.required(path, "must specify a peer");
+            peer.forbiddenIf(selects, "may not specify both ipBlock and another peer");
+            validateIpBlock(peer.get("ipBlock"));
+        } else {
+            peer.requiredIf(!selects, "must specify a peer");
         }
-        for (String selector : List.of("podSelector", "namespaceSelector")) {
-            LabelSelectorValidation.validate(peer.path(selector), path + "." + selector, errors);
-        }
+        LabelSelectorValidation.validate(peer.get("podSelector"));
+        LabelSelectorValidation.validate(peer.get("namespaceSelector"));
     }
 }

@@ -3,11 +3,8 @@ package dev.kaptan.api.model.builtin.pod;
 import dev.kaptan.api.model.builtin.cluster.ClusterTrustBundleStrategy;
 import dev.kaptan.api.model.builtin.cluster.PodCertificateRequestStrategy;
 import dev.kaptan.api.model.builtin.cluster.SignerNameValidation;
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 import java.util.Set;
@@ -22,109 +19,86 @@ final class CertificateProjectionValidation {
     private static final List<String> KEY_TYPES =
             List.of("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519");
 
-    private final String volumePath;
+    private final Field volume;
     private final Set<String> files;
-    private final FieldErrors errors;
 
     /**
      * @param files the paths of the volume's files so far, to which this class adds
      */
-    CertificateProjectionValidation(String volumePath, Set<String> files, FieldErrors errors) {
-        this.volumePath = volumePath;
+    CertificateProjectionValidation(Field volume, Set<String> files) {
+        this.volume = volume;
         this.files = files;
-        this.errors = errors;
     }
 
-    void validate(JsonNode source, String path) {
+    void validate(Field source) {
         if (source.has("clusterTrustBundle")) {
-            validateBundle(source.path("clusterTrustBundle"), path + ".clusterTrustBundle");
+            validateBundle(source.get("clusterTrustBundle"));
         }
         if (source.has("podCertificate")) {
-            validateCertificate(source.path("podCertificate"), path + ".podCertificate");
+            validateCertificate(source.get("podCertificate"));
         }
     }
 
-    private void validateBundle(JsonNode bundle, String path) {
+    private void validateBundle(Field bundle) {
         if (bundle.has("name") && bundle.has("signerName")) {
-            errors.invalidValue(path, bundle, "only one of name and signerName may be used");
+            bundle.invalid("only one of name and signerName may be used");
         } else if (bundle.has("name")) {
-            validateBundleName(bundle, path);
+            validateBundleName(bundle);
         } else if (bundle.has("signerName")) {
-            SignerNameValidation.validate(
-                    path + ".signerName", Json.text(bundle, "signerName"), errors);
-            LabelSelectorValidation.validate(
-                    bundle.path("labelSelector"), path + ".labelSelector", errors);
+            SignerNameValidation.validate(bundle.get("signerName"));
+            LabelSelectorValidation.validate(bundle.get("labelSelector"));
         } else {
-            errors.required(path, "either name or signerName must be specified");
+            bundle.required("either name or signerName must be specified");
         }
-        if (Json.text(bundle, "path").isEmpty()) {
-            errors.required(path + ".path");
-        } else {
-            validateFile(Json.text(bundle, "path"), path + ".path");
-        }
+        bundle.get("path").require();
+        validateFile(bundle.get("path"));
     }
 
-    private void validateBundleName(JsonNode bundle, String path) {
-        String name = Json.text(bundle, "name");
-        if (name.isEmpty()) {
-            errors.required(path + ".name", "must be a valid object name");
-        }
+    private static void validateBundleName(Field bundle) {
+        Field field = bundle.get("name");
+        field.require("must be a valid object name");
+        String name = field.text();
         String signer = name.substring(0, Math.max(0, name.lastIndexOf(':'))).replace(':', '/');
         for (String problem : ClusterTrustBundleStrategy.validateName(name, signer)) {
-            errors.invalid(path + ".name", name, "not a valid clustertrustbundlename: " + problem);
+            field.invalid("not a valid clustertrustbundlename: " + problem);
         }
-        if (bundle.has("labelSelector")) {
-            errors.invalidValue(
-                    path + ".labelSelector",
-                    bundle.path("labelSelector"),
-                    "labelSelector must be unset if name is specified");
-        }
+        bundle.get("labelSelector")
+                .invalidIf(
+                        bundle.has("labelSelector"),
+                        "labelSelector must be unset if name is specified");
     }
 
-    private void validateCertificate(JsonNode certificate, String path) {
-        SignerNameValidation.validate(
-                path + ".signerName", Json.text(certificate, "signerName"), errors);
-        PodCertificateRequestStrategy.validateUserAnnotations(
-                certificate.path("userAnnotations"), path + ".userAnnotations", errors);
-        String keyType = Json.text(certificate, "keyType");
-        if (!KEY_TYPES.contains(keyType)) {
-            errors.notSupported(path + ".keyType", keyType, KEY_TYPES);
-        }
-        if (certificate.has("maxExpirationSeconds")) {
-            validateLifetime(certificate, path + ".maxExpirationSeconds");
-        }
-        List<String> fields =
+    private void validateCertificate(Field certificate) {
+        SignerNameValidation.validate(certificate.get("signerName"));
+        PodCertificateRequestStrategy.validateUserAnnotations(certificate.get("userAnnotations"));
+        certificate.get("keyType").requireOneOf(KEY_TYPES);
+        validateLifetime(certificate);
+        List<Field> paths =
                 Stream.of("credentialBundlePath", "keyPath", "certificateChainPath")
-                        .filter(field -> !Json.text(certificate, field).isEmpty())
+                        .map(certificate::get)
                         .toList();
-        fields.forEach(field -> validateFile(Json.text(certificate, field), path + "." + field));
-        if (fields.isEmpty()) {
-            errors.required(
-                    path,
-                    "specify at least one of credentialBundlePath, keyPath, and"
-                            + " certificateChainPath");
-        }
+        paths.forEach(this::validateFile);
+        certificate.requiredIf(
+                paths.stream().allMatch(Field::isEmpty),
+                "specify at least one of credentialBundlePath, keyPath, and"
+                        + " certificateChainPath");
     }
 
-    private void validateLifetime(JsonNode certificate, String path) {
-        long seconds = certificate.path("maxExpirationSeconds").asLong(0);
+    private static void validateLifetime(Field certificate) {
         long min = PodCertificateRequestStrategy.MIN_LIFETIME_SECONDS;
         long max =
                 PodCertificateRequestStrategy.maxLifetimeSeconds(
-                        Json.text(certificate, "signerName"));
-        if (seconds < min || seconds > max) {
-            errors.invalid(
-                    path,
-                    seconds,
-                    "if provided, maxExpirationSeconds must be "
-                            + (seconds < min ? ">= " + min : "<= " + max));
-        }
+                        certificate.get("signerName").text());
+        Field seconds = certificate.get("maxExpirationSeconds").or(min);
+        String bound = seconds.number() < min ? ">= " + min : "<= " + max;
+        seconds.requireBetween(min, max, "if provided, maxExpirationSeconds must be " + bound);
     }
 
-    private void validateFile(String file, String path) {
-        PodVolumeValidation.validateTargetPath(file, path, errors);
-        if (!files.add(file)) {
-            errors.invalid(volumePath, file, "conflicting duplicate paths");
+    private void validateFile(Field file) {
+        if (!file.isEmpty()) {
+            PodVolumeValidation.validateTargetPath(file);
+            file.reportedAt(volume)
+                    .invalidIf(!files.add(file.text()), "conflicting duplicate paths");
         }
     }
 }

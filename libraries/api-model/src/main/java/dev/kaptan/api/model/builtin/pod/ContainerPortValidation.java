@@ -1,13 +1,9 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.node.ObjectNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Validates a container's ports as upstream does. */
@@ -20,68 +16,36 @@ final class ContainerPortValidation {
      *
      * @param hostPorts the host ports of the Pod's preceding containers
      */
-    static void validate(
-            ObjectNode container,
-            String path,
-            boolean hostNetwork,
-            Set<String> hostPorts,
-            FieldErrors errors) {
+    static void validate(Field ports, boolean hostNetwork, Set<String> hostPorts) {
         Set<String> names = new HashSet<>();
-        List<ObjectNode> ports = Json.objectsAt(container, "ports");
-        for (int i = 0; i < ports.size(); i++) {
-            String place = path + "[" + i + "]";
-            validateName(ports.get(i), place, names, errors);
-            validateNumbers(ports.get(i), place, hostNetwork, errors);
-            validateUniqueHostPort(ports.get(i), place, hostPorts, errors);
+        for (Field port : ports.items()) {
+            if (!port.get("name").isEmpty()) {
+                port.get("name").requireNewName(NameValidation::portName, names);
+            }
+            validateNumbers(port, hostNetwork);
+            Field host = port.get("hostPort");
+            if (host.number() != 0) {
+                String protocol = port.get("protocol").or("TCP").text();
+                host.requireNew(
+                        protocol + "/" + port.get("hostIP").text() + "/" + host.number(),
+                        hostPorts);
+            }
         }
     }
 
-    private static void validateName(
-            ObjectNode port, String path, Set<String> names, FieldErrors errors) {
-        String name = port.path("name").asString("");
-        if (name.isEmpty()) {
-            return;
-        }
-        List<String> wrong = NameValidation.portName(name);
-        errors.invalid(path + ".name", name, wrong);
-        if (wrong.isEmpty() && !names.add(name)) {
-            errors.duplicate(path + ".name", name);
-        }
-    }
-
-    private static void validateNumbers(
-            ObjectNode port, String path, boolean hostNetwork, FieldErrors errors) {
-        long containerPort = port.path("containerPort").asLong(0);
-        if (containerPort == 0) {
-            errors.required(path + ".containerPort");
+    private static void validateNumbers(Field port, boolean hostNetwork) {
+        Field container = port.get("containerPort");
+        if (container.number() == 0) {
+            container.required("");
         } else {
-            NameValidation.portNumber(containerPort)
-                    .forEach(text -> errors.invalid(path + ".containerPort", containerPort, text));
+            container.checkPort();
         }
-        long hostPort = port.path("hostPort").asLong(0);
-        if (hostPort != 0) {
-            NameValidation.portNumber(hostPort)
-                    .forEach(text -> errors.invalid(path + ".hostPort", hostPort, text));
-        }
-        if (hostNetwork && hostPort != 0 && hostPort != containerPort) {
-            errors.invalid(
-                    path + ".hostPort",
-                    hostPort,
+        Field host = port.get("hostPort");
+        if (host.number() != 0) {
+            host.checkPort();
+            host.invalidIf(
+                    hostNetwork && host.number() != container.number(),
                     "must match `containerPort` when `hostNetwork` is true");
-        }
-    }
-
-    private static void validateUniqueHostPort(
-            ObjectNode port, String path, Set<String> hostPorts, FieldErrors errors) {
-        long number = port.path("hostPort").asLong(0);
-        String key =
-                "%s/%s/%d"
-                        .formatted(
-                                port.path("protocol").asString("TCP"),
-                                port.path("hostIP").asString(""),
-                                number);
-        if (number != 0 && !hostPorts.add(key)) {
-            errors.duplicate(path + ".hostPort", key);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,48 +15,29 @@ import java.util.List;
 final class ContainerRestartRules {
     private static final int MAX_RULES = 20;
     private static final int MAX_EXIT_CODES = 255;
-    private static final List<String> POLICIES = List.of("Always", "Never", "OnFailure");
     private static final String RESTART_ALL = "RestartAllContainers";
-    private static final List<String> ACTIONS = List.of("Restart", RESTART_ALL);
-    private static final List<String> OPERATORS = List.of("In", "NotIn");
 
     private ContainerRestartRules() {}
 
-    static void validate(ObjectNode container, String path, FieldErrors errors) {
-        List<ObjectNode> rules = Json.objectsAt(container, "restartPolicyRules");
-        JsonNode policy = container.path("restartPolicy");
-        if (policy.isMissingNode() && !rules.isEmpty()) {
-            errors.required(
-                    path + ".restartPolicy",
-                    "must specify restartPolicy when restart rules are used");
-        }
-        if (!policy.isMissingNode() && !POLICIES.contains(policy.asString(""))) {
-            errors.notSupported(path + ".restartPolicy", policy.asString(""), POLICIES);
-        }
-        if (rules.size() > MAX_RULES) {
-            errors.tooMany(path + ".restartPolicyRules", rules.size(), MAX_RULES);
-        }
-        for (int i = 0; i < rules.size(); i++) {
-            validateRule(rules.get(i), path + ".restartPolicyRules[" + i + "]", errors);
-        }
+    static void validate(Field container) {
+        Field rules = container.get("restartPolicyRules");
+        Field policy = container.get("restartPolicy");
+        policy.requiredIf(
+                !policy.isSet() && !rules.isEmpty(),
+                "must specify restartPolicy when restart rules are used");
+        policy.checkOneOf("Always", "Never", "OnFailure");
+        rules.limitItems(MAX_RULES);
+        rules.items().forEach(ContainerRestartRules::validateRule);
     }
 
-    private static void validateRule(ObjectNode rule, String path, FieldErrors errors) {
-        String action = rule.path("action").asString("");
-        if (!ACTIONS.contains(action)) {
-            errors.notSupported(path + ".action", action, ACTIONS);
-        }
-        JsonNode codes = rule.path("exitCodes");
-        if (!codes.isObject()) {
-            errors.required(path + ".exitCodes", "must be specified");
-            return;
-        }
-        String operator = codes.path("operator").asString("");
-        if (!OPERATORS.contains(operator)) {
-            errors.notSupported(path + ".exitCodes.operator", operator, OPERATORS);
-        }
-        if (codes.path("values").size() > MAX_EXIT_CODES) {
-            errors.tooMany(path + ".exitCodes.values", codes.path("values").size(), MAX_EXIT_CODES);
+    private static void validateRule(Field rule) {
+        rule.get("action").requireOneOf("Restart", RESTART_ALL);
+        Field codes = rule.get("exitCodes");
+        if (codes.isSet()) {
+            codes.get("operator").requireOneOf("In", "NotIn");
+            codes.get("values").limitItems(MAX_EXIT_CODES);
+        } else {
+            codes.required("must be specified");
         }
     }
 

@@ -2,9 +2,9 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 import java.util.List;
 import java.util.Locale;
@@ -64,41 +64,29 @@ final class DownwardApiValidation {
      * @param allowed the allowed field paths; {@code metadata.labels['key']} and {@code
      *     metadata.annotations['key']} are always allowed
      */
-    static void validateFieldRef(
-            JsonNode reference, Set<String> allowed, String path, FieldErrors errors) {
-        String name =
-                reference
-                        .path("fieldPath")
-                        .asString("")
-                        .replaceFirst("^spec\\.host$", "spec.nodeName");
-        String version = reference.path("apiVersion").asString("v1");
+    static void validateFieldRef(Field reference, Set<String> allowed) {
+        Field path = reference.get("fieldPath");
+        path = path.is("spec.host") ? path.with(StringNode.valueOf("spec.nodeName")) : path;
+        String name = path.text();
+        String version = reference.get("apiVersion").or("v1").text();
         Matcher entry = SUBSCRIPTED.matcher(name);
         if (name.isEmpty()) {
-            errors.required(path + ".fieldPath");
+            path.required("");
         } else if (!version.equals("v1")) {
-            errors.invalid(
-                    path + ".fieldPath",
-                    name,
-                    "error converting fieldPath: unsupported pod version: " + version);
+            path.invalid("error converting fieldPath: unsupported pod version: " + version);
         } else if (entry.matches()) {
-            String key =
-                    name.startsWith("metadata.annotations")
-                            ? entry.group(1).toLowerCase(Locale.ROOT)
-                            : entry.group(1);
-            errors.invalid(path, entry.group(1), NameValidation.qualifiedName(key));
-        } else if (!allowed.contains(name)) {
-            boolean known =
-                    ENV_FIELDS.contains(name)
-                            || VOLUME_FIELDS.contains(name)
-                            || OTHER_LABELS.contains(name);
-            if (known) {
-                errors.notSupported(path + ".fieldPath", name, allowed);
-            } else {
-                errors.invalid(
-                        path + ".fieldPath",
-                        name,
-                        "error converting fieldPath: field label not supported: " + name);
-            }
+            boolean ignoresCase = name.startsWith("metadata.annotations");
+            reference.check(
+                    entry.group(1),
+                    key ->
+                            NameValidation.qualifiedName(
+                                    ignoresCase ? key.toLowerCase(Locale.ROOT) : key));
+        } else if (ENV_FIELDS.contains(name)
+                || VOLUME_FIELDS.contains(name)
+                || OTHER_LABELS.contains(name)) {
+            path.requireOneOf(allowed);
+        } else {
+            path.invalid("error converting fieldPath: field label not supported: " + name);
         }
     }
 
@@ -107,43 +95,40 @@ final class DownwardApiValidation {
      *
      * @param inVolume whether the reference is in a volume, where the container name is required
      */
-    static void validateResourceFieldRef(
-            JsonNode reference, boolean inVolume, String path, FieldErrors errors) {
-        String resource = reference.path("resource").asString("");
+    static void validateResourceFieldRef(Field reference, boolean inVolume) {
+        Field field = reference.get("resource");
+        String resource = field.text();
         boolean pages = resource.matches("(limits|requests)\\.hugepages-.*");
-        if (inVolume && reference.path("containerName").asString("").isEmpty()) {
-            errors.required(path + ".containerName");
+        if (inVolume && reference.get("containerName").isEmpty()) {
+            reference.get("containerName").required("");
         } else if (resource.isEmpty()) {
-            errors.required(path + ".resource");
-        } else if (!pages && !RESOURCES.contains(resource)) {
-            errors.notSupported(path + ".resource", resource, RESOURCES);
+            field.required("");
+        } else if (!pages) {
+            field.requireOneOf(RESOURCES);
         }
-        String divisor = reference.path("divisor").asString("0");
+        Field divisor = reference.get("divisor");
         switch (resource.substring(resource.indexOf('.') + 1)) {
             case "cpu" -> {
-                if (!isAllowedDivisor(divisor, List.of("1m", "1"))) {
-                    errors.invalid(
-                            path + ".divisor",
+                if (!isAllowedDivisor(divisor.text(), List.of("1m", "1"))) {
+                    divisor.invalid(
                             resource,
                             "only divisor's values 1m and 1 are supported with the cpu resource");
                 }
             }
-            case "memory" -> validateSizeDivisor(divisor, resource, "memory", path, errors);
+            case "memory" -> validateSizeDivisor(divisor, resource, "memory");
             case "ephemeral-storage" ->
-                    validateSizeDivisor(divisor, resource, "local ephemeral storage", path, errors);
+                    validateSizeDivisor(divisor, resource, "local ephemeral storage");
             default -> {
                 if (pages) {
-                    validateSizeDivisor(divisor, resource, "hugepages", path, errors);
+                    validateSizeDivisor(divisor, resource, "hugepages");
                 }
             }
         }
     }
 
-    private static void validateSizeDivisor(
-            String divisor, String resource, String name, String path, FieldErrors errors) {
-        if (!isAllowedDivisor(divisor, SIZES)) {
-            errors.invalid(
-                    path + ".divisor",
+    private static void validateSizeDivisor(Field divisor, String resource, String name) {
+        if (!isAllowedDivisor(divisor.text(), SIZES)) {
+            divisor.invalid(
                     resource,
                     "only divisor's values %s are supported with the %s resource"
                             .formatted(String.join(", ", SIZES), name));
@@ -157,28 +142,22 @@ final class DownwardApiValidation {
     }
 
     /** Validates one file of a downward API volume. */
-    static void validateFile(JsonNode file, String path, FieldErrors errors) {
-        String target = file.path("path").asString("");
-        if (target.isEmpty()) {
-            errors.required(path + ".path");
-        } else {
-            PodVolumeValidation.validateTargetPath(target, path + ".path", errors);
-        }
-        boolean field = file.path("fieldRef").isObject();
-        boolean resource = file.path("resourceFieldRef").isObject();
-        if (field && resource) {
-            errors.invalid(
-                    path,
+    static void validateFile(Field file) {
+        file.get("path").require();
+        PodVolumeValidation.validateTargetPath(file.get("path"));
+        Field field = file.get("fieldRef");
+        Field resource = file.get("resourceFieldRef");
+        if (field.isSet() && resource.isSet()) {
+            file.invalid(
                     "resource",
                     "fieldRef and resourceFieldRef can not be specified simultaneously");
-        } else if (field) {
-            validateFieldRef(file.path("fieldRef"), VOLUME_FIELDS, path + ".fieldRef", errors);
-        } else if (resource) {
-            validateResourceFieldRef(
-                    file.path("resourceFieldRef"), true, path + ".resourceFieldRef", errors);
+        } else if (field.isSet()) {
+            validateFieldRef(field, VOLUME_FIELDS);
+        } else if (resource.isSet()) {
+            validateResourceFieldRef(resource, true);
         } else {
-            errors.required(path, "one of fieldRef and resourceFieldRef is required");
+            file.required("one of fieldRef and resourceFieldRef is required");
         }
-        PodVolumeValidation.validateMode(file, "mode", path, errors);
+        PodVolumeValidation.validateMode(file.get("mode"));
     }
 }

@@ -1,11 +1,8 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.names.PathValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
@@ -14,50 +11,36 @@ final class EnvFileValidation {
 
     private EnvFileValidation() {}
 
-    static void validate(JsonNode spec, String path, FieldErrors errors) {
+    static void validate(Field spec) {
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
-            JsonNode containers = spec.path(list);
-            for (int i = 0; i < containers.size(); i++) {
-                JsonNode variables = containers.get(i).path("env");
-                for (int j = 0; j < variables.size(); j++) {
-                    JsonNode selector = variables.get(j).path("valueFrom").path("fileKeyRef");
-                    if (selector.isObject()) {
-                        String place =
-                                "%s.%s[%d].env[%d].valueFrom.fileKeyRef"
-                                        .formatted(path, list, i, j);
-                        validateSelector(selector, place, errors);
-                        validateVolume(
-                                spec,
-                                Json.text(selector, "volumeName"),
-                                place + ".volumeName",
-                                errors);
+            for (Field container : spec.get(list).items()) {
+                for (Field variable : container.get("env").items()) {
+                    Field selector = variable.get("valueFrom", "fileKeyRef");
+                    if (selector.isSet()) {
+                        validateSelector(selector);
+                        validateVolume(spec, selector.get("volumeName"));
                     }
                 }
             }
         }
     }
 
-    private static void validateSelector(JsonNode selector, String path, FieldErrors errors) {
-        errors.requireValidName(
-                path + ".key", Json.text(selector, "key"), NameValidation::environmentVariable);
-        errors.requireValidName(
-                path + ".volumeName", Json.text(selector, "volumeName"), NameValidation::dnsLabel);
-        errors.requireValidName(
-                path + ".path", Json.text(selector, "path"), PathValidation::withoutBacksteps);
+    private static void validateSelector(Field selector) {
+        selector.get("key").checkRequired(NameValidation::environmentVariable);
+        selector.get("volumeName").checkRequired(NameValidation::dnsLabel);
+        selector.get("path").checkRequired(PathValidation::withoutBacksteps);
     }
 
-    private static void validateVolume(
-            JsonNode spec, String name, String path, FieldErrors errors) {
-        JsonNode volume =
-                spec.path("volumes")
-                        .valueStream()
-                        .filter(each -> Json.text(each, "name").equals(name))
-                        .findFirst()
-                        .orElse(null);
-        if (volume == null) {
-            errors.notFound(path, name);
-        } else if (!volume.has("emptyDir")) {
-            errors.invalid(path, name, "referenced volume must be of type emptyDir");
-        }
+    private static void validateVolume(Field spec, Field name) {
+        spec.get("volumes").items().stream()
+                .filter(volume -> volume.get("name").is(name.text()))
+                .findFirst()
+                .ifPresentOrElse(
+                        volume ->
+                                name.or("")
+                                        .invalidIf(
+                                                !volume.has("emptyDir"),
+                                                "referenced volume must be of type emptyDir"),
+                        name::notFound);
     }
 }

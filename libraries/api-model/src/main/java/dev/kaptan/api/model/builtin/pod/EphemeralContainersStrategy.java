@@ -1,16 +1,12 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /**
  * The strategy for {@code pods/ephemeralcontainers}. Containers can be added to a running Pod, but
@@ -33,28 +29,24 @@ final class EphemeralContainersStrategy implements SubresourceStrategy {
     }
 
     @Override
-    public List<Cause> validate(ObjectNode pod, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(PodSubresourceStrategies.newErrors(pod, old));
-        List<ObjectNode> containers = Json.objectsAt(pod, "spec", LIST);
-        for (ObjectNode before : Json.objectsAt(old, "spec", LIST)) {
-            String name = Json.text(before, "name");
+    public void validate(Field pod, Field old) {
+        PodSubresourceStrategies.reportNewErrors(pod, old);
+        Field containers = pod.get("spec", LIST);
+        for (Field before : old.get("spec", LIST).items()) {
+            String name = before.get("name").text();
             var now =
-                    containers.stream()
-                            .filter(container -> Json.text(container, "name").equals(name))
+                    containers.items().stream()
+                            .filter(each -> each.get("name").is(name))
                             .findFirst();
             if (now.isEmpty()) {
-                errors.forbidden(
-                        "spec." + LIST,
+                containers.forbidden(
                         "existing ephemeral containers \"%s\" may not be removed\n"
                                 .formatted(name));
-            } else if (!SemanticEquality.isEqual(now.get(), before)) {
-                errors.forbidden(
-                        "spec." + LIST,
+            } else if (now.get().differsFrom(before)) {
+                containers.forbidden(
                         "existing ephemeral containers \"%s\" may not be changed\n"
                                 .formatted(name));
             }
         }
-        return errors.causes();
     }
 }

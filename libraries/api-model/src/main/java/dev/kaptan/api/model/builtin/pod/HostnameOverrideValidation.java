@@ -1,10 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
@@ -15,20 +12,17 @@ final class HostnameOverrideValidation {
 
     private HostnameOverrideValidation() {}
 
-    static void validate(JsonNode spec, String specPath, FieldErrors errors) {
-        if (!spec.has("hostnameOverride")) {
+    static void validate(Field spec) {
+        Field hostname = spec.get("hostnameOverride");
+        if (!hostname.isSet()) {
             return;
         }
-        String path = specPath + ".hostnameOverride";
         for (String conflicting : List.of("setHostnameAsFQDN", "hostNetwork")) {
-            if (spec.path(conflicting).asBoolean(false)) {
-                errors.forbidden(path, "may not be specified when " + conflicting + " is true");
-            }
+            hostname.forbiddenIf(
+                    spec.get(conflicting).flag(),
+                    "may not be specified when " + conflicting + " is true");
         }
-        String hostname = Json.text(spec, "hostnameOverride");
-        if (hostname.length() > MAX_LENGTH) {
-            errors.tooLong(path, MAX_LENGTH);
-        }
-        errors.invalid(path, hostname, NameValidation.dnsSubdomain(hostname));
+        hostname.limitLength(MAX_LENGTH);
+        hostname.check(NameValidation::dnsSubdomain);
     }
 }

@@ -49,7 +49,7 @@ final class MatchLabelKeys {
     }
 
     private static void merge(Field keys, String operator, JsonNode labels, ObjectNode selector) {
-        Json.strings(keys.value()).stream()
+        keys.texts().stream()
                 .filter(labels::has)
                 .forEach(key ->
                         selector.withArrayProperty("matchExpressions")

@@ -30,7 +30,7 @@ final class OperatingSystemValidation {
         Field os = spec.get("os");
         if (os.isSet()) {
             os.get("name").require();
-            os.get("name").reportedAt(os.path()).requireOneOf("linux", "windows");
+            os.get("name").reportedAt(os).requireOneOf("linux", "windows");
         }
         if (Containers.isWindows(spec)) {
             LINUX_FIELDS.forEach(
@@ -81,12 +81,10 @@ final class OperatingSystemValidation {
             kinds.add(own.isSet() ? own.flag() : pod.flag());
         }
         if (kinds.size() > 1) {
-            spec.errors()
-                    .invalid(
-                            spec.path(),
-                            "",
-                            "If pod contains any hostProcess containers then all containers must be"
-                                    + " HostProcess containers");
+            spec.invalid(
+                    "",
+                    "If pod contains any hostProcess containers then all containers must be"
+                            + " HostProcess containers");
         }
         spec.get("hostNetwork")
                 .invalidIf(

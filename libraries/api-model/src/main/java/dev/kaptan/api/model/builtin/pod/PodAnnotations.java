@@ -110,7 +110,7 @@ final class PodAnnotations {
             if (!Containers.isWindows(spec)) {
                 requireMatch(
                         annotations.key(APP_ARMOR + name(container)),
-                        own.isSet() ? own : appArmorProfile(spec).reportedAt(own.path()));
+                        own.isSet() ? own : appArmorProfile(spec).reportedAt(own));
             }
         }
     }

@@ -1,10 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Set;
@@ -14,8 +11,7 @@ import java.util.stream.Collectors;
 final class PodCreateValidation {
     private PodCreateValidation() {}
 
-    static List<Cause> validateCreate(ObjectNode object) {
-        Field pod = Field.of(object);
+    static void validateCreate(Field pod) {
         Field spec = pod.get("spec");
         validateAnyWrite(pod);
         spec.get("ephemeralContainers").forbidIfSet("cannot be set on create");
@@ -24,14 +20,13 @@ final class PodCreateValidation {
                     .forbidIfSet("cannot be set until all schedulingGates have been cleared");
         }
         PodAnnotations.validateAgainstFields(pod.get("metadata", "annotations"), spec);
-        return pod.causes();
     }
 
     /** Applies the rules of Pod templates, and those that only Pods must meet. */
     static void validateAnyWrite(Field pod) {
         Field spec = pod.get("spec");
         PodAnnotations.validate(pod.get("metadata", "annotations"), spec);
-        PodSpecValidation.validate(spec.value(), spec.path(), pod.errors());
+        PodSpecValidation.validate(spec);
         for (Field container : Containers.of(spec)) {
             Field image = container.get("image");
             image.invalidIf(

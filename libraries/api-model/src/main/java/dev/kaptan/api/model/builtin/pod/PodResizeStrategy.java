@@ -6,7 +6,6 @@ import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.quota.PodQos;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -56,28 +55,25 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
     }
 
     @Override
-    public List<Cause> validate(ObjectNode pod, ObjectNode old) {
-        Field spec = Field.of(pod).get("spec");
-        Field before = Field.of(old).get("spec");
-        String obstacle = obstacle(pod, old);
+    public void validate(Field pod, Field old) {
+        Field spec = pod.get("spec");
+        Field before = old.get("spec");
+        String obstacle = obstacle(pod.object(), old.object());
         if (!obstacle.isEmpty()) {
             spec.reportedAt("[]").forbidden(obstacle);
-            return spec.causes();
+            return;
         }
-        spec.errors().addAll(PodSubresourceStrategies.newErrors(pod, old));
-        if (!nodeCanResize(old)) {
+        PodSubresourceStrategies.reportNewErrors(pod, old);
+        if (!nodeCanResize(old.object())) {
             spec.forbidden("Pod running on node without support for resize");
         }
-        if (PodQos.of(pod) != PodQos.of(old)) {
-            spec.errors()
-                    .invalid(
-                            "spec",
-                            Json.text(old, "status", "qosClass"),
-                            "Pod QOS Class may not change as a result of resizing");
+        if (PodQos.of(pod.object()) != PodQos.of(old.object())) {
+            spec.invalid(
+                    old.get("status", "qosClass").text(),
+                    "Pod QOS Class may not change as a result of resizing");
         }
         LISTS.forEach(list -> compareContainers(spec.get(list), before.get(list)));
         compare(spec.get("resources"), before.get("resources"));
-        return spec.causes();
     }
 
     /** Returns why the Pod cannot be resized at all, or an empty string. */
@@ -108,11 +104,11 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
     }
 
     private void compareContainers(Field containers, Field before) {
-        if (containers.value().size() != before.value().size()) {
+        if (containers.size() != before.size()) {
             containers.forbidden("containers may not be added or removed on resize");
             return;
         }
-        for (int i = 0; i < before.value().size(); i++) {
+        for (int i = 0; i < before.size(); i++) {
             Field container = containers.item(i);
             if (container.get("name").differsFrom(before.item(i).get("name"))) {
                 container

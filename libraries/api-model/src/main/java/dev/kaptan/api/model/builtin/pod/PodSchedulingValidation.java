@@ -1,13 +1,8 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,192 +11,113 @@ import java.util.List;
 /** Validates tolerations, affinity and topology spread constraints as upstream does. */
 final class PodSchedulingValidation {
 
+    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+
     private PodSchedulingValidation() {}
 
-    static void validate(JsonNode spec, String path, FieldErrors errors) {
-        List<ObjectNode> tolerations = Json.objectsAt(spec, "tolerations");
-        for (int i = 0; i < tolerations.size(); i++) {
-            validateToleration(tolerations.get(i), path + ".tolerations[" + i + "]", errors);
+    static void validate(Field spec) {
+        spec.get("tolerations").items().forEach(PodSchedulingValidation::validateToleration);
+        validateTopologySpread(spec.get("topologySpreadConstraints").items());
+        var gates = new HashSet<String>();
+        for (Field gate : spec.get("schedulingGates").items()) {
+            Field name = gate.get("name").reportedAt(gate);
+            name.check(NameValidation::qualifiedName);
+            name.requireNew(gates);
         }
-        validateTopologySpread(
-                Json.objectsAt(spec, "topologySpreadConstraints"),
-                path + ".topologySpreadConstraints",
-                errors);
-        validateSchedulingGates(spec, path + ".schedulingGates", errors);
-        MatchLabelKeys.terms(new Field(spec, path, errors)).forEach(MatchLabelKeys::validate);
-        validateNodeAffinity(
-                Json.at(spec, "affinity", "nodeAffinity"), path + ".affinity.nodeAffinity", errors);
-        for (String kind : List.of("podAffinity", "podAntiAffinity")) {
-            validatePodAffinity(
-                    Json.at(spec, "affinity", kind), path + ".affinity." + kind, errors);
+        MatchLabelKeys.terms(spec).forEach(MatchLabelKeys::validate);
+        validateNodeAffinity(spec.get("affinity", "nodeAffinity"));
+        validatePodAffinity(spec.get("affinity", "podAffinity"));
+        validatePodAffinity(spec.get("affinity", "podAntiAffinity"));
+    }
+
+    static void validateToleration(Field toleration) {
+        Field key = toleration.get("key");
+        Field operator = toleration.get("operator").or("");
+        key.checkIfNotEmpty(NameValidation::qualifiedName);
+        operator.invalidIf(
+                key.isEmpty() && !operator.is("Exists"),
+                "operator must be Exists when `key` is empty, which means \"match all values"
+                        + " and all keys\"");
+        Field effect = toleration.get("effect").or("");
+        effect.invalidIf(
+                toleration.has("tolerationSeconds") && !effect.is("NoExecute"),
+                "effect must be 'NoExecute' when `tolerationSeconds` is set");
+        Field value = toleration.get("value").reportedAt(operator);
+        if (operator.is("Exists")) {
+            value.invalidIf(!value.isEmpty(), "value must be empty when `operator` is 'Exists'");
+        } else {
+            value.check(NameValidation::labelValue);
         }
     }
 
-    static void validateToleration(ObjectNode toleration, String path, FieldErrors errors) {
-        String key = toleration.path("key").asString("");
-        String operator = toleration.path("operator").asString("");
-        if (!key.isEmpty()) {
-            errors.invalid(path + ".key", key, NameValidation.qualifiedName(key));
-        } else if (!operator.equals("Exists")) {
-            errors.invalid(
-                    path + ".operator",
-                    operator,
-                    "operator must be Exists when `key` is empty, which means \"match all values"
-                            + " and all keys\"");
+    private static void validateConstraint(Field constraint) {
+        constraint.get("maxSkew").requirePositive();
+        constraint.get("topologyKey").require("can not be empty");
+        Field otherwise = constraint.get("whenUnsatisfiable");
+        Field fewest = constraint.get("minDomains");
+        if (fewest.isSet()) {
+            fewest.requirePositive();
+            fewest.invalidIf(
+                    !otherwise.is("DoNotSchedule"),
+                    "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not "
+                            + otherwise.text());
         }
-        boolean forSomeTime = toleration.has("tolerationSeconds");
-        if (forSomeTime && !toleration.path("effect").asString("").equals("NoExecute")) {
-            errors.invalid(
-                    path + ".effect",
-                    toleration.path("effect").asString(""),
-                    "effect must be 'NoExecute' when `tolerationSeconds` is set");
+        if (otherwise.isEmpty()) {
+            otherwise.requireOneOf("DoNotSchedule", "ScheduleAnyway");
         }
-        String value = toleration.path("value").asString("");
-        if (operator.equals("Exists") && !value.isEmpty()) {
-            errors.invalid(
-                    path + ".operator", value, "value must be empty when `operator` is 'Exists'");
-        } else if (!operator.equals("Exists")) {
-            errors.invalid(path + ".operator", value, NameValidation.labelValue(value));
-        }
-    }
-
-    private static void validateTopologySpread(
-            ObjectNode constraint, String path, FieldErrors errors) {
-        long skew = constraint.path("maxSkew").asLong(0);
-        if (skew <= 0) {
-            errors.invalid(path + ".maxSkew", skew, "must be greater than zero");
-        }
-        if (constraint.path("topologyKey").asString("").isEmpty()) {
-            errors.required(path + ".topologyKey", "can not be empty");
-        }
-        validateMinDomains(constraint, path + ".minDomains", errors);
-
-        if (constraint.path("whenUnsatisfiable").asString("").isEmpty()) {
-            errors.notSupported(
-                    path + ".whenUnsatisfiable", "", List.of("DoNotSchedule", "ScheduleAnyway"));
-        }
-        LabelSelectorValidation.validate(
-                constraint.path("labelSelector"), path + ".labelSelector", errors);
-    }
-
-    private static void validateMinDomains(ObjectNode constraint, String path, FieldErrors errors) {
-        if (!constraint.has("minDomains")) {
-            return;
-        }
-        long fewest = constraint.path("minDomains").asLong(0);
-        if (fewest <= 0) {
-            errors.invalid(path, fewest, "must be greater than zero");
-        }
-        String otherwise = constraint.path("whenUnsatisfiable").asString("");
-        if (!otherwise.equals("DoNotSchedule")) {
-            errors.invalid(
-                    path,
-                    fewest,
-                    "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " + otherwise);
-        }
+        LabelSelectorValidation.validate(constraint.get("labelSelector"));
     }
 
     /**
      * Validates topology spread constraints. As upstream, reports the earlier of two duplicates.
      */
-    private static void validateTopologySpread(
-            List<ObjectNode> constraints, String path, FieldErrors errors) {
-        var last = new HashMap<String, Integer>();
-        for (int i = 0; i < constraints.size(); i++) {
-            last.put(pair(constraints.get(i)), i);
-        }
-        for (int i = 0; i < constraints.size(); i++) {
-            String place = path + "[" + i + "]";
-            validateTopologySpread(constraints.get(i), place, errors);
-            String pair = pair(constraints.get(i));
-            if (last.getOrDefault(pair, i) > i) {
-                errors.duplicate(place + ".{topologyKey, whenUnsatisfiable}", pair);
+    private static void validateTopologySpread(List<Field> constraints) {
+        var last = new HashMap<String, Field>();
+        constraints.forEach(constraint -> last.put(pair(constraint), constraint));
+        for (Field constraint : constraints) {
+            validateConstraint(constraint);
+            if (!constraint.equals(last.get(pair(constraint)))) {
+                constraint.get("{topologyKey, whenUnsatisfiable}").or(pair(constraint)).duplicate();
             }
         }
     }
 
-    private static String pair(ObjectNode constraint) {
+    private static String pair(Field constraint) {
         return "{%s, %s}"
                 .formatted(
-                        constraint.path("topologyKey").asString(""),
-                        constraint.path("whenUnsatisfiable").asString(""));
+                        constraint.get("topologyKey").text(),
+                        constraint.get("whenUnsatisfiable").text());
     }
 
-    private static void validateSchedulingGates(JsonNode spec, String path, FieldErrors errors) {
-        var names = new HashSet<String>();
-        List<ObjectNode> gates = Json.objectsAt(spec, "schedulingGates");
-        for (int i = 0; i < gates.size(); i++) {
-            String name = gates.get(i).path("name").asString("");
-            errors.invalid(path + "[" + i + "]", name, NameValidation.qualifiedName(name));
-            if (!names.add(name)) {
-                errors.duplicate(path + "[" + i + "]", name);
-            }
+    private static void validateNodeAffinity(Field affinity) {
+        if (affinity.has(REQUIRED)) {
+            NodeSelectorValidation.validateRequired(affinity.get(REQUIRED));
         }
-    }
-
-    private static void validateTopologyKey(JsonNode term, String path, FieldErrors errors) {
-        String key = term.path("topologyKey").asString("");
-        if (key.isEmpty()) {
-            errors.required(path + ".topologyKey", "can not be empty");
-        } else {
-            errors.invalid(path + ".topologyKey", key, NameValidation.qualifiedName(key));
+        for (Field term : affinity.get(PREFERRED).items()) {
+            validateWeight(term);
+            NodeSelectorValidation.validatePreference(term.get("preference"));
         }
     }
 
-    private static void validateNodeAffinity(JsonNode affinity, String path, FieldErrors errors) {
-        JsonNode required = affinity.path("requiredDuringSchedulingIgnoredDuringExecution");
-        String terms = path + ".requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
-        if (required.isObject() && required.path("nodeSelectorTerms").isEmpty()) {
-            errors.required(terms, "must have at least one node selector term");
-        }
-        List<ObjectNode> stated = Json.objectsAt(required, "nodeSelectorTerms");
-        for (int i = 0; i < stated.size(); i++) {
-            NodeSelectorValidation.validateTerm(stated.get(i), terms + "[" + i + "]", errors);
-        }
-        List<ObjectNode> preferred =
-                Json.objectsAt(affinity, "preferredDuringSchedulingIgnoredDuringExecution");
-        for (int i = 0; i < preferred.size(); i++) {
-            String place = path + ".preferredDuringSchedulingIgnoredDuringExecution[" + i + "]";
-            validateWeight(preferred.get(i), place, errors);
-            NodeSelectorValidation.validatePreference(
-                    preferred.get(i).path("preference"), place + ".preference", errors);
+    private static void validateWeight(Field term) {
+        term.get("weight").requireBetween(1, 100, "must be in the range 1-100");
+    }
+
+    private static void validatePodAffinity(Field affinity) {
+        affinity.get(REQUIRED).items().forEach(PodSchedulingValidation::validatePodAffinityTerm);
+        for (Field term : affinity.get(PREFERRED).items()) {
+            validateWeight(term);
+            validatePodAffinityTerm(term.get("podAffinityTerm"));
         }
     }
 
-    private static void validateWeight(JsonNode term, String path, FieldErrors errors) {
-        long weight = term.path("weight").asLong(0);
-        if (weight < 1 || weight > 100) {
-            errors.invalid(path + ".weight", weight, "must be in the range 1-100");
+    private static void validatePodAffinityTerm(Field term) {
+        LabelSelectorValidation.validate(term.get("labelSelector"));
+        LabelSelectorValidation.validate(term.get("namespaceSelector"));
+        for (String namespace : term.get("namespaces").texts()) {
+            term.get("namespace").check(namespace, NameValidation::dnsLabel);
         }
-    }
-
-    private static void validatePodAffinity(JsonNode affinity, String path, FieldErrors errors) {
-        List<ObjectNode> required =
-                Json.objectsAt(affinity, "requiredDuringSchedulingIgnoredDuringExecution");
-        for (int i = 0; i < required.size(); i++) {
-            validatePodAffinityTerm(
-                    required.get(i),
-                    path + ".requiredDuringSchedulingIgnoredDuringExecution[" + i + "]",
-                    errors);
-        }
-        List<ObjectNode> preferred =
-                Json.objectsAt(affinity, "preferredDuringSchedulingIgnoredDuringExecution");
-        for (int i = 0; i < preferred.size(); i++) {
-            String place = path + ".preferredDuringSchedulingIgnoredDuringExecution[" + i + "]";
-            validateWeight(preferred.get(i), place, errors);
-            validatePodAffinityTerm(
-                    preferred.get(i).path("podAffinityTerm"), place + ".podAffinityTerm", errors);
-        }
-    }
-
-    private static void validatePodAffinityTerm(JsonNode term, String path, FieldErrors errors) {
-        for (String selector : List.of("labelSelector", "namespaceSelector")) {
-            LabelSelectorValidation.validate(term.path(selector), path + "." + selector, errors);
-        }
-        for (JsonNode namespace : term.path("namespaces")) {
-            String name = namespace.asString("");
-            errors.invalid(path + ".namespace", name, NameValidation.dnsLabel(name));
-        }
-        validateTopologyKey(term, path, errors);
+        term.get("topologyKey").checkRequired(NameValidation::qualifiedName, "can not be empty");
     }
 }

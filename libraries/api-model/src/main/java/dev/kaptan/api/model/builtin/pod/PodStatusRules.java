@@ -2,7 +2,6 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 
@@ -55,9 +54,7 @@ final class PodStatusRules {
         }
     }
 
-    static List<Cause> validate(ObjectNode object, ObjectNode oldObject) {
-        Field pod = Field.of(object);
-        Field old = Field.of(oldObject);
+    static void validate(Field pod, Field old) {
         Field status = pod.get("status");
         PodAnnotations.validateUpdate(
                 pod.get("metadata", "annotations"), old.get("metadata", "annotations"));
@@ -65,7 +62,7 @@ final class PodStatusRules {
             condition.get("observedGeneration").requireNonNegative();
             condition
                     .get("type")
-                    .reportedAt(condition.get("Type").path())
+                    .reportedAt(condition.get("Type"))
                     .check(NameValidation::qualifiedName);
         }
         status.get("nominatedNodeName").checkIfSet(NameValidation::dnsSubdomain);
@@ -74,7 +71,6 @@ final class PodStatusRules {
         validateAddresses(status);
         validateClaims(status.get("resourceClaimStatuses"), pod.get("spec", "resourceClaims"));
         KINDS.forEach(kind -> validateContainers(status.get(kind + "Statuses"), old, kind));
-        return pod.causes();
     }
 
     static List<String> warnings(ObjectNode pod) {
@@ -89,8 +85,7 @@ final class PodStatusRules {
     private static void validateAddresses(Field status) {
         for (Field list : List.of(status.get("podIPs"), status.get("hostIPs"))) {
             list.items()
-                    .forEach(entry ->
-                            entry.get("ip").reportedAt(entry.path()).check(IpFields::address));
+                    .forEach(entry -> entry.get("ip").reportedAt(entry).check(IpFields::address));
             IpFields.requireDistinctFamilies(
                     list,
                     list.items().stream().map(entry -> entry.get("ip").text()).toList(),
@@ -114,7 +109,7 @@ final class PodStatusRules {
                     !names.contains(name.text()),
                     "must match the name of an entry in `spec.resourceClaims`");
             status.get("resourceClaimName")
-                    .reportedAt(name.path())
+                    .reportedAt(name)
                     .checkIfSet(NameValidation::dnsSubdomain);
         }
     }

@@ -6,7 +6,6 @@ import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.quota.PodQos;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
@@ -76,18 +75,18 @@ public final class PodStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode pod) {
-        return PodCreateValidation.validateCreate(pod);
+    public void validateCreate(Field pod) {
+        PodCreateValidation.validateCreate(pod);
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode pod, ObjectNode old) {
-        return PodUpdateValidation.validate(pod, old);
+    public void validateUpdate(Field pod, Field old) {
+        PodUpdateValidation.validate(pod, old);
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode pod, ObjectNode old) {
-        return PodStatusRules.validate(pod, old);
+    public void validateStatusUpdate(Field pod, Field old) {
+        PodStatusRules.validate(pod, old);
     }
 
     @Override

@@ -4,14 +4,11 @@ import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** Provides the strategies of Pod subresources, and the steps that they share. */
 final class PodSubresourceStrategies {
@@ -27,18 +24,17 @@ final class PodSubresourceStrategies {
     }
 
     /**
-     * Returns the spec errors that the old Pod did not have. Existing errors are tolerated, because
+     * Reports the spec errors that the old Pod did not have. Existing errors are tolerated, because
      * the Pod may predate a validation rule.
      */
-    static List<Cause> newErrors(ObjectNode pod, ObjectNode old) {
-        List<Cause> now = specErrors(pod);
-        return now.isEmpty() ? now : ObjectValidation.without(now, specErrors(old));
-    }
-
-    private static List<Cause> specErrors(ObjectNode pod) {
-        Field field = Field.of(pod);
-        PodCreateValidation.validateAnyWrite(field);
-        return field.causes();
+    static void reportNewErrors(Field pod, Field old) {
+        Field now = pod.detached();
+        PodCreateValidation.validateAnyWrite(now);
+        if (now.hasErrors()) {
+            Field before = old.detached();
+            PodCreateValidation.validateAnyWrite(before);
+            pod.addAll(ObjectValidation.without(now.causes(), before.causes()));
+        }
     }
 
     /** Restores the old Pod's metadata, spec and status, keeping the request's resourceVersion. */

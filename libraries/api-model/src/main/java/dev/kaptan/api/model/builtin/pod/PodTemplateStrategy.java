@@ -2,8 +2,7 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +31,8 @@ public final class PodTemplateStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        var errors = new FieldErrors();
-        PodTemplateValidation.validate(object.path("template"), "template", errors);
-        return errors.causes();
-    }
-
-    @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return validateCreate(object);
+    public void validateCreate(Field object) {
+        PodTemplateValidation.validate(object.get("template"));
     }
 
     @Override

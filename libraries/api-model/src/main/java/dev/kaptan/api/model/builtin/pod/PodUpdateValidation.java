@@ -2,8 +2,6 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
@@ -24,88 +22,64 @@ final class PodUpdateValidation {
 
     private PodUpdateValidation() {}
 
-    static List<Cause> validate(ObjectNode pod, ObjectNode old) {
-        Field field = Field.of(pod);
-        FieldErrors errors = field.errors();
+    static void validate(Field pod, Field old) {
         PodAnnotations.validateUpdate(
-                field.get("metadata", "annotations"), Field.of(old).get("metadata", "annotations"));
-        PodCreateValidation.validateAnyWrite(field);
-        ObjectNode spec = Json.ensureObject(pod.deepCopy(), "spec");
-        ObjectNode before = Json.ensureObject(old.deepCopy(), "spec");
-
+                pod.get("metadata", "annotations"), old.get("metadata", "annotations"));
+        PodCreateValidation.validateAnyWrite(pod);
+        Field spec = pod.get("spec");
+        Field before = old.get("spec");
         for (String list : List.of("containers", "initContainers")) {
-            if (spec.path(list).size() != before.path(list).size()) {
-                errors.forbidden("spec." + list, "pod updates may not add or remove containers");
-                return errors.causes();
+            if (spec.get(list).size() != before.get(list).size()) {
+                spec.get(list).forbidden("pod updates may not add or remove containers");
+                return;
             }
         }
-        validateDeadline(spec, before, errors);
-        validateTolerations(spec, before, errors);
-        validateSchedulingGates(spec, before, errors);
+        validateDeadline(spec.get("activeDeadlineSeconds"), before.get("activeDeadlineSeconds"));
+        validateTolerations(spec.get("tolerations"), before.get("tolerations"));
+        validateSchedulingGates(spec.get("schedulingGates"), before.get("schedulingGates"));
+        ObjectNode reverted = Json.ensureObject(pod.object().deepCopy(), "spec");
+        ObjectNode stored = Json.ensureObject(old.object().deepCopy(), "spec");
         if (before.has("schedulingGates")) {
-            validateGatedPlacement(new Field(spec, "spec", errors), Field.of(before));
-            revertPlacement(spec, before);
+            validateGatedPlacement(spec, before);
+            revertPlacement(reverted, stored);
         }
-        revertMutableFields(spec, before);
-        if (!SemanticEquality.isEqual(spec, before)) {
-            errors.forbidden(
-                    "spec",
-                    UPDATE_FORBIDDEN_MESSAGE
-                            + "\nchanged: "
-                            + String.join(", ", changedFields(spec, before))
-                            + "\n");
+        revertMutableFields(reverted, stored);
+        if (!SemanticEquality.isEqual(reverted, stored)) {
+            String changed = String.join(", ", changedFields(reverted, stored));
+            spec.forbidden(UPDATE_FORBIDDEN_MESSAGE + "\nchanged: " + changed + "\n");
         }
-        return errors.causes();
     }
 
-    private static void validateDeadline(JsonNode spec, JsonNode old, FieldErrors errors) {
-        if (!old.has("activeDeadlineSeconds")) {
-            return;
-        }
-        long before = old.path("activeDeadlineSeconds").asLong(0);
-        if (!spec.has("activeDeadlineSeconds")) {
-            errors.invalidValue(
-                    "spec.activeDeadlineSeconds",
-                    "null",
-                    "must not update from a positive integer to nil value");
-        } else if (spec.path("activeDeadlineSeconds").asLong(0) > before) {
-            errors.invalid(
-                    "spec.activeDeadlineSeconds",
-                    spec.path("activeDeadlineSeconds").asLong(0),
+    private static void validateDeadline(Field deadline, Field old) {
+        if (old.isSet()) {
+            deadline.invalidIf(
+                    !deadline.isSet(), "must not update from a positive integer to nil value");
+            deadline.invalidIf(
+                    deadline.isSet() && deadline.number() > old.number(),
                     "must be less than or equal to previous value");
         }
     }
 
-    private static void validateTolerations(JsonNode spec, JsonNode old, FieldErrors errors) {
-        List<ObjectNode> now = Json.objectsAt(spec, "tolerations");
-        for (ObjectNode toleration : Json.objectsAt(old, "tolerations")) {
-            boolean kept =
-                    now.stream()
-                            .anyMatch(each ->
-                                    withoutTolerationSeconds(each)
-                                            .equals(withoutTolerationSeconds(toleration)));
-            if (!kept) {
-                errors.forbidden(
-                        "spec.tolerations",
-                        "existing toleration can not be modified except its tolerationSeconds");
-                return;
-            }
-        }
+    private static void validateTolerations(Field tolerations, Field old) {
+        tolerations.forbiddenIf(
+                !withoutTolerationSeconds(tolerations).containsAll(withoutTolerationSeconds(old)),
+                "existing toleration can not be modified except its tolerationSeconds");
     }
 
-    private static ObjectNode withoutTolerationSeconds(ObjectNode toleration) {
-        return toleration.deepCopy().without("tolerationSeconds");
+    private static List<ObjectNode> withoutTolerationSeconds(Field tolerations) {
+        return tolerations.items().stream()
+                .map(each -> each.object().deepCopy().without("tolerationSeconds"))
+                .toList();
     }
 
-    private static void validateSchedulingGates(JsonNode spec, JsonNode old, FieldErrors errors) {
-        Set<JsonNode> before = Set.copyOf(Json.objectsAt(old, "schedulingGates"));
-        for (Field gate : new Field(spec, "spec", errors).get("schedulingGates").items()) {
-            if (!before.contains(gate.value())) {
-                gate.get("name")
-                        .forbidden(
-                                "only deletion is allowed, but found new scheduling gate '%s'"
-                                        .formatted(gate.get("name").text()));
-            }
+    private static void validateSchedulingGates(Field gates, Field old) {
+        Set<JsonNode> before = Set.copyOf(Json.objectsAt(old.value()));
+        for (Field gate : gates.items()) {
+            Field name = gate.get("name");
+            name.forbiddenIf(
+                    !before.contains(gate.value()),
+                    "only deletion is allowed, but found new scheduling gate '%s'"
+                            .formatted(name.text()));
         }
     }
 
@@ -125,7 +99,7 @@ final class PodUpdateValidation {
         };
         Field terms = spec.get(path);
         JsonNode before = old.get(path).value();
-        if (!before.isEmpty() && before.size() != terms.value().size()) {
+        if (!before.isEmpty() && before.size() != terms.size()) {
             terms.invalid("no additions/deletions to non-empty NodeSelectorTerms list are allowed");
             return;
         }

@@ -36,10 +36,7 @@ final class ResourceRequirementsValidation {
     static void validateOverhead(Field overhead) {
         if (overhead.isSet()) {
             validateRequirements(
-                    new Field(
-                            Json.object().set("limits", overhead.value()),
-                            overhead.path(),
-                            overhead.errors()),
+                    overhead.with(Json.object().set("limits", overhead.value())),
                     ResourceNames::containerResource);
         }
     }
@@ -82,8 +79,7 @@ final class ResourceRequirementsValidation {
     }
 
     private static void validateRequest(Field resources, String name) {
-        Field request =
-                resources.get("requests").key(name).reportedAt(resources.get("requests").path());
+        Field request = resources.get("requests").key(name).reportedAt(resources.get("requests"));
         Field limit = resources.get("limits").key(name);
         int order = request.quantity().compareTo(limit.quantity());
         if (ResourceNames.isOvercommittable(name)) {
@@ -127,7 +123,7 @@ final class ResourceRequirementsValidation {
             if (name.isEmpty()) {
                 reference.required("");
             } else if (!claims.contains(name)) {
-                reference.errors().notFound(reference.path(), name);
+                reference.get("name").reportedAt(reference).notFound();
             } else if (requests.contains("")
                     || request.isEmpty() && !requests.isEmpty()
                     || !requests.add(request)) {

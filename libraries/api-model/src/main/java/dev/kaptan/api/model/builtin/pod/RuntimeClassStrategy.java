@@ -1,7 +1,6 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.DeprecatedNodeLabels;
 import dev.kaptan.api.model.validation.Field;
 
@@ -14,28 +13,25 @@ import java.util.List;
 /** The strategy for RuntimeClasses, whose overhead and tolerations must be valid in a Pod. */
 public final class RuntimeClassStrategy implements KindStrategy {
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        Field runtime = Field.of(object);
+    public void validateCreate(Field runtime) {
+
         ResourceRequirementsValidation.validateOverhead(
                 runtime.get("overhead", "podFixed").reportedAt("overhead"));
         Field tolerations = runtime.get("scheduling", "tolerations");
         tolerations.requireUnique(toleration -> toleration);
         for (Field toleration :
                 tolerations.reportedAt("scheduling.tolerations.tolerations").items()) {
-            PodSchedulingValidation.validateToleration(
-                    (ObjectNode) toleration.value(), toleration.path(), runtime.errors());
+            PodSchedulingValidation.validateToleration(toleration);
             toleration.get("effect").checkOneOf("NoExecute", "NoSchedule", "PreferNoSchedule");
             toleration.get("operator").checkOneOf("Equal", "Exists");
         }
-        return runtime.causes();
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        Field runtime = Field.of(object);
-        runtime.errors().addAll(validateCreate(object));
-        runtime.get("handler").requireUnchanged(Field.of(old).get("handler"));
-        return runtime.causes();
+    public void validateUpdate(Field runtime, Field old) {
+
+        validateCreate(runtime);
+        runtime.get("handler").requireUnchanged(old.get("handler"));
     }
 
     @Override

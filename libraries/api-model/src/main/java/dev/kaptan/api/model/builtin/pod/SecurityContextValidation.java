@@ -39,8 +39,8 @@ final class SecurityContextValidation {
     private static void validateUserNamespace(Field spec) {
         String detail = "when `hostUsers` is false";
         spec.get("hostNetwork").forbidIfSet(detail);
-        spec.get("hostPID").reportedAt(spec.get("HostPID").path()).forbidIfSet(detail);
-        spec.get("hostIPC").reportedAt(spec.get("HostIPC").path()).forbidIfSet(detail);
+        spec.get("hostPID").reportedAt(spec.get("HostPID")).forbidIfSet(detail);
+        spec.get("hostIPC").reportedAt(spec.get("HostIPC")).forbidIfSet(detail);
         Containers.of(spec)
                 .forEach(container -> container.get("volumeDevices").forbidIfSet(detail));
     }

@@ -1,14 +1,9 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.SysctlNames;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
 import java.util.HashSet;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Validates a Pod's sysctls as upstream does. */
@@ -24,29 +19,27 @@ final class SysctlValidation {
 
     private SysctlValidation() {}
 
-    static void validate(JsonNode spec, String path, FieldErrors errors) {
-        List<ObjectNode> sysctls = Json.objectsAt(spec, "securityContext", "sysctls");
+    static void validate(Field spec) {
         var names = new HashSet<String>();
-        for (int i = 0; i < sysctls.size(); i++) {
-            String name = SysctlNames.normalize(sysctls.get(i).path("name").asString(""));
-            String place = "%s.securityContext.sysctls[%d].name".formatted(path, i);
+        for (Field sysctl : spec.get("securityContext", "sysctls").items()) {
+            Field field = sysctl.get("name");
+            String name = SysctlNames.normalize(field.text());
             if (name.isEmpty()) {
-                errors.required(place);
+                field.required("");
             } else if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
-                errors.invalid(
-                        place,
+                field.invalid(
                         name,
                         "must have at most %d characters and match regex %s"
                                 .formatted(MAX_NAME_LENGTH, NAME));
-            } else if (!names.add(name)) {
-                errors.duplicate(place, name);
+            } else {
+                field.requireNew(name, names);
             }
             String hostFlag =
                     name.startsWith("net.")
                             ? "hostNetwork"
                             : IPC.matcher(name).matches() ? "hostIPC" : "";
-            if (spec.path(hostFlag).asBoolean(false)) {
-                errors.invalid(place, name, "may not be specified when '" + hostFlag + "' is true");
+            if (spec.get(hostFlag).flag()) {
+                field.invalid(name, "may not be specified when '" + hostFlag + "' is true");
             }
         }
     }

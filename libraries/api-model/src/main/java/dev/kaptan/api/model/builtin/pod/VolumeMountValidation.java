@@ -26,9 +26,8 @@ final class VolumeMountValidation {
         validateUses(mounts, "mountPath", volumes);
         validateUses(devices, "devicePath", volumes);
         for (Field mount : mounts.items()) {
-            validateSubPaths(mount, mounts.path());
-            validateOptions(
-                    mount, mounts.path(), container.get("securityContext", "privileged").flag());
+            validateSubPaths(mount, mounts);
+            validateOptions(mount, mounts, container.get("securityContext", "privileged").flag());
         }
         var names = new HashSet<String>();
         for (Field device : devices.items()) {
@@ -45,7 +44,7 @@ final class VolumeMountValidation {
             Field name = use.get("name");
             name.require();
             if (!volumes.containsKey(name.text())) {
-                name.errors().notFound(name.path(), name.text());
+                name.notFound();
             }
             Field path = use.get(pathField);
             path.require();
@@ -53,28 +52,24 @@ final class VolumeMountValidation {
         }
     }
 
-    private static void validateSubPaths(Field mount, String listPath) {
+    private static void validateSubPaths(Field mount, Field list) {
         Field expression = mount.get("subPathExpr");
         expression.invalidIf(
                 expression.isSet() && mount.get("subPath").isSet(),
                 "subPathExpr and subPath are mutually exclusive");
         for (String name : List.of("subPath", "subPathExpr")) {
-            mount.get(name)
-                    .reportedAt(listPath + "." + name)
-                    .checkIfSet(PathValidation::descending);
+            mount.get(name).reportedAt(list.get(name)).checkIfSet(PathValidation::descending);
         }
     }
 
-    private static void validateOptions(Field mount, String listPath, boolean isPrivileged) {
-        Field propagation =
-                mount.get("mountPropagation").reportedAt(listPath + ".mountPropagation");
+    private static void validateOptions(Field mount, Field list, boolean isPrivileged) {
+        Field propagation = mount.get("mountPropagation").reportedAt(list.get("mountPropagation"));
         propagation.checkOneOf("Bidirectional", "HostToContainer", "None");
         if (propagation.is("Bidirectional") && !isPrivileged) {
             propagation.forbidden(
                     "Bidirectional mount propagation is available only to privileged containers");
         }
-        Field recursive =
-                mount.get("recursiveReadOnly").reportedAt(listPath + ".recursiveReadOnly");
+        Field recursive = mount.get("recursiveReadOnly").reportedAt(list.get("recursiveReadOnly"));
         recursive.checkOneOf("Disabled", "Enabled", "IfPossible");
         if (recursive.is("Enabled") || recursive.is("IfPossible")) {
             if (!mount.get("readOnly").flag()) {

@@ -4,8 +4,6 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
 
@@ -52,59 +50,48 @@ public final class LimitRangeStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode range) {
-        var errors = new FieldErrors();
-        List<ObjectNode> items = Json.objectsAt(range, "spec", "limits");
+    public void validateCreate(Field range) {
         Set<String> types = new HashSet<>();
-        for (int i = 0; i < items.size(); i++) {
-            String path = "spec.limits[" + i + "]";
-            String type = items.get(i).path("type").asString("");
-            validateType(type, path + ".type", errors);
-            if (!types.add(type)) {
-                errors.duplicate(path + ".type", type);
-            }
-            validateItem(items.get(i), type, path, errors);
+        for (Field limits : range.get("spec", "limits").items()) {
+            Field type = limits.get("type");
+            type.check(LimitRangeStrategy::typeErrors);
+            type.requireNew(types);
+            validateItem(limits, type.text());
         }
-        return errors.causes();
     }
 
-    private static void validateType(String type, String path, FieldErrors errors) {
+    private static List<String> typeErrors(String type) {
         List<String> wrong = NameValidation.qualifiedName(type);
-        errors.invalid(path, type, wrong);
-        if (wrong.isEmpty() && !type.contains("/") && !TYPES.contains(type)) {
-            errors.invalid(path, type, "must be a standard limit type or fully qualified");
-        }
+        return wrong.isEmpty() && !type.contains("/") && !TYPES.contains(type)
+                ? List.of("must be a standard limit type or fully qualified")
+                : wrong;
     }
 
-    private static void validateItem(
-            ObjectNode item, String type, String path, FieldErrors errors) {
-        if (type.equals("Pod")) {
-            for (String field : List.of("default", "defaultRequest")) {
-                if (!item.path(field).isEmpty()) {
-                    errors.forbidden(
-                            path + "." + field, "may not be specified when `type` is 'Pod'");
-                }
-            }
+    private static void validateItem(Field limits, String type) {
+        for (Field defaults : List.of(limits.get("default"), limits.get("defaultRequest"))) {
+            defaults.forbiddenIf(
+                    type.equals("Pod") && !defaults.isEmpty(),
+                    "may not be specified when `type` is 'Pod'");
         }
         if (type.equals(CLAIM)
-                && !item.path("min").has("storage")
-                && !item.path("max").has("storage")) {
-            errors.required(
-                    path + ".limits",
-                    "either minimum or maximum storage value is required, but neither was"
-                            + " provided");
+                && !limits.get("min").has("storage")
+                && !limits.get("max").has("storage")) {
+            limits.get("limits")
+                    .required(
+                            "either minimum or maximum storage value is required, but neither was"
+                                    + " provided");
         }
-        var limits = new Field(item, path, errors);
+        boolean isCompute = type.equals("Pod") || type.equals("Container");
         var names = new TreeSet<String>();
-        for (String list : item.propertyNames()) {
+        for (String list : limits.keys()) {
             for (String name : limits.get(list).keys()) {
-                boolean isCompute = type.equals("Pod") || type.equals("Container");
-                errors.invalid(
-                        limits.get(list).key(name).path(),
-                        name,
-                        isCompute
-                                ? ResourceNames.containerResource(name)
-                                : ResourceNames.anyResource(name));
+                limits.get(list)
+                        .key(name)
+                        .check(
+                                name,
+                                isCompute
+                                        ? ResourceNames::containerResource
+                                        : ResourceNames::anyResource);
                 names.add(name);
             }
         }
@@ -156,10 +143,5 @@ public final class LimitRangeStrategy implements KindStrategy {
         if (low.isSet() && high.isSet() && low.quantity().compareTo(high.quantity()) > 0) {
             reported.invalid(message.formatted(low.text(), high.text()));
         }
-    }
-
-    @Override
-    public List<Cause> validateUpdate(ObjectNode range, ObjectNode old) {
-        return validateCreate(range);
     }
 }

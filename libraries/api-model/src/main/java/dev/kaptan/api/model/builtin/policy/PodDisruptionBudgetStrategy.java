@@ -1,15 +1,11 @@
 package dev.kaptan.api.model.builtin.policy;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IntOrPercentValidation;
 
 import java.util.List;
 
@@ -28,49 +24,20 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode budget) {
-        var errors = new FieldErrors();
-        JsonNode spec = budget.path("spec");
-        if (spec.has("minAvailable") && spec.has("maxUnavailable")) {
-            errors.invalidValue("spec", spec, "minAvailable and maxUnavailable cannot be both set");
-        }
+    public void validateCreate(Field budget) {
+        Field spec = budget.get("spec");
+        spec.invalidIf(
+                spec.has("minAvailable") && spec.has("maxUnavailable"),
+                "minAvailable and maxUnavailable cannot be both set");
         for (String field : List.of("minAvailable", "maxUnavailable")) {
-            validateIntOrPercent(spec.path(field), "spec." + field, errors);
+            IntOrPercentValidation.validate(spec.get(field).or(0), true);
         }
-        LabelSelectorValidation.validate(spec.path("selector"), "spec.selector", errors);
-        return errors.causes();
-    }
-
-    private static void validateIntOrPercent(JsonNode amount, String path, FieldErrors errors) {
-        if (amount.isNumber()) {
-            errors.requireNonNegative(path, amount.asLong());
-        } else if (amount.isString()) {
-            String text = amount.asString();
-            if (!text.matches("[0-9]+%")) {
-                errors.invalid(
-                        path,
-                        text,
-                        "a valid percent string must be a numeric string followed by an ending '%'"
-                            + " (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')");
-            } else if (text.length() > 3 && !text.equals("100%")) {
-                errors.invalid(path, text, "must not be greater than 100%");
-            }
-        }
+        LabelSelectorValidation.validate(spec.get("selector"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode budget, ObjectNode old) {
-        return validateCreate(budget);
-    }
-
-    @Override
-    public List<Cause> validateStatusUpdate(ObjectNode budget, ObjectNode old) {
-        var errors = new FieldErrors();
-        ConditionValidation.validate(
-                Json.at(budget, "status", "conditions"), "status.conditions", errors);
-        COUNTS.forEach(count ->
-                errors.requireNonNegative(
-                        "status." + count, Json.at(budget, "status", count).asLong(0)));
-        return errors.causes();
+    public void validateStatusUpdate(Field budget, Field old) {
+        ConditionValidation.validate(budget.get("status", "conditions"));
+        COUNTS.forEach(count -> budget.get("status", count).requireNonNegative());
     }
 }

@@ -1,13 +1,8 @@
 package dev.kaptan.api.model.builtin.policy;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Set;
@@ -27,25 +22,23 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
                     ATTRIBUTES_CLASS);
 
     @Override
-    public List<Cause> validateCreate(ObjectNode quota) {
-        Field spec = Field.of(quota).get("spec");
+    public void validateCreate(Field quota) {
+        Field spec = quota.get("spec");
         Field hard = spec.get("hard");
         ResourceNames.validateList(hard, ResourceNames::quotaResource);
         Field scopes = spec.get("scopes");
-        scopes.invalidIf(!SCOPES.containsAll(Json.strings(scopes.value())), "unsupported scope");
-        validateScopes(scopes, Json.strings(scopes.value()), hard);
+        scopes.invalidIf(!SCOPES.containsAll(scopes.texts()), "unsupported scope");
+        validateScopes(scopes, scopes.texts(), hard);
         Field expressions = spec.get("scopeSelector", "matchExpressions");
         expressions
                 .items()
-                .forEach(expression ->
-                        validateExpression(expression.reportedAt(expressions.path())));
+                .forEach(expression -> validateExpression(expression.reportedAt(expressions)));
         validateScopes(
                 expressions,
                 expressions.items().stream()
                         .map(expression -> expression.get("scopeName").text())
                         .toList(),
                 hard);
-        return spec.causes();
     }
 
     private static void validateScopes(Field field, List<String> scopes, Field hard) {
@@ -108,14 +101,12 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode quota, ObjectNode old) {
-        Field scopes = Field.of(quota).get("spec", "scopes");
-        scopes.errors().addAll(validateCreate(quota));
+    public void validateUpdate(Field quota, Field old) {
+        Field scopes = quota.get("spec", "scopes");
+        validateCreate(quota);
         scopes.invalidIf(
-                !Set.copyOf(Json.strings(scopes.value()))
-                        .equals(Set.copyOf(Json.strings(Json.at(old, "spec", "scopes")))),
+                !Set.copyOf(scopes.texts()).equals(Set.copyOf(old.get("spec", "scopes").texts())),
                 "field is immutable");
-        return scopes.causes();
     }
 
     /**
@@ -123,9 +114,9 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
      * its status.
      */
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode quota, ObjectNode old) {
-        Field status = Field.of(quota).get("status");
-        JsonNode limited = Json.at(quota, "spec", "hard");
+    public void validateStatusUpdate(Field quota, Field old) {
+        Field status = quota.get("status");
+        Field limited = quota.get("spec", "hard");
         Stream.of("hard", "used")
                 .forEach(list ->
                         ResourceNames.validateList(
@@ -134,6 +125,5 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
                                         limited.has(name)
                                                 ? List.of()
                                                 : ResourceNames.quotaResource(name)));
-        return status.causes();
     }
 }

@@ -1,13 +1,10 @@
 package dev.kaptan.api.model.builtin.rbac;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -43,66 +40,39 @@ public record RoleBindingStrategy(boolean namespaced) implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode binding) {
-        var errors = new FieldErrors();
-        validateRoleRef(binding.path("roleRef"), errors);
-        List<ObjectNode> subjects = Json.objectsAt(binding, "subjects");
-        for (int i = 0; i < subjects.size(); i++) {
-            validateSubject(subjects.get(i), "subjects[" + i + "]", errors);
-        }
-        return errors.causes();
+    public void validateCreate(Field binding) {
+        validateRoleRef(binding.get("roleRef"));
+        binding.get("subjects").items().forEach(this::validateSubject);
     }
 
-    private void validateRoleRef(JsonNode role, FieldErrors errors) {
-        String group = role.path("apiGroup").asString("");
-        if (!role.isMissingNode() && !group.equals(GROUP)) {
-            errors.notSupported("roleRef.apiGroup", group, List.of(GROUP));
+    private void validateRoleRef(Field role) {
+        if (role.isSet()) {
+            role.get("apiGroup").requireOneOf(GROUP);
         }
-        String kind = role.path("kind").asString("");
-        List<String> kinds = namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole");
-        if (!kinds.contains(kind)) {
-            errors.notSupported("roleRef.kind", kind, kinds);
-        }
-        String name = role.path("name").asString("");
-        errors.requireValidName("roleRef.name", name, NameValidation::pathSegment);
+        role.get("kind")
+                .requireOneOf(namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole"));
+        role.get("name").checkRequired(NameValidation::pathSegment);
     }
 
-    private void validateSubject(ObjectNode subject, String path, FieldErrors errors) {
-        String group = subject.path("apiGroup").asString("");
-        String kind = subject.path("kind").asString("");
-        String name = subject.path("name").asString("");
-        if (name.isEmpty()) {
-            errors.required(path + ".name");
-        } else if (kind.equals("ServiceAccount")) {
-            errors.invalid(path + ".name", name, NameValidation.dnsSubdomain(name));
-        }
-        switch (kind) {
+    private void validateSubject(Field subject) {
+        subject.get("name").require();
+        switch (subject.get("kind").text()) {
             case "ServiceAccount" -> {
-                if (!group.isEmpty()) {
-                    errors.notSupported(path + ".apiGroup", group, List.of(""));
-                }
-                if (!namespaced && subject.path("namespace").asString("").isEmpty()) {
-                    errors.required(path + ".namespace");
-                }
-            }
-            case "User", "Group" -> {
-                if (!group.equals(GROUP)) {
-                    errors.notSupported(path + ".apiGroup", group, List.of(GROUP));
+                subject.get("name").checkIfNotEmpty(NameValidation::dnsSubdomain);
+                subject.get("apiGroup").requireOneOf("");
+                if (!namespaced) {
+                    subject.get("namespace").require();
                 }
             }
-            default ->
-                    errors.notSupported(
-                            path + ".kind", kind, List.of("ServiceAccount", "User", "Group"));
+            case "User", "Group" -> subject.get("apiGroup").requireOneOf(GROUP);
+            default -> subject.get("kind").requireOneOf("ServiceAccount", "User", "Group");
         }
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode binding, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(binding));
-        if (!SemanticEquality.isEqual(binding.path("roleRef"), old.path("roleRef"))) {
-            errors.invalidValue("roleRef", binding.path("roleRef"), "cannot change roleRef");
-        }
-        return errors.causes();
+    public void validateUpdate(Field binding, Field old) {
+        validateCreate(binding);
+        Field role = binding.get("roleRef");
+        role.invalidIf(role.differsFrom(old.get("roleRef")), "cannot change roleRef");
     }
 }

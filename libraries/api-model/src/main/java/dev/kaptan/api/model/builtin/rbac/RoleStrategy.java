@@ -1,16 +1,12 @@
 package dev.kaptan.api.model.builtin.rbac;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The strategy for Roles and ClusterRoles.
@@ -30,63 +26,28 @@ public record RoleStrategy(boolean namespaced) implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode role) {
-        var errors = new FieldErrors();
-        List<ObjectNode> rules = Json.objectsAt(role, "rules");
-        for (int i = 0; i < rules.size(); i++) {
-            validateRule(rules.get(i), "rules[" + i + "]", errors);
-        }
-        validateAggregationRule(role.path("aggregationRule"), errors);
-        return errors.causes();
-    }
-
-    private static void validateAggregationRule(JsonNode aggregation, FieldErrors errors) {
-        String path = "aggregationRule.clusterRoleSelectors";
-        JsonNode selectors = aggregation.path("clusterRoleSelectors");
-        if (aggregation.isObject() && selectors.isEmpty()) {
-            errors.required(
-                    path,
+    public void validateCreate(Field role) {
+        role.get("rules").items().forEach(this::validateRule);
+        if (role.has("aggregationRule")) {
+            Field selectors = role.get("aggregationRule", "clusterRoleSelectors");
+            selectors.require(
                     "at least one clusterRoleSelector required if aggregationRule is non-nil");
-        }
-        for (int i = 0; i < selectors.size(); i++) {
-            LabelSelectorValidation.validate(selectors.get(i), path + "[" + i + "]", errors);
+            selectors.items().forEach(LabelSelectorValidation::validate);
         }
     }
 
-    private void validateRule(ObjectNode rule, String path, FieldErrors errors) {
-        boolean urls = !rule.path("nonResourceURLs").isEmpty();
-        boolean resources = !rule.path("resources").isEmpty();
-        boolean groups = !rule.path("apiGroups").isEmpty();
-        if (rule.path("verbs").isEmpty()) {
-            errors.required(path + ".verbs", "verbs must contain at least one value");
+    private void validateRule(Field rule) {
+        rule.get("verbs").require("verbs must contain at least one value");
+        Field urls = rule.get("nonResourceURLs");
+        if (urls.isEmpty()) {
+            rule.get("apiGroups").require("resource rules must supply at least one api group");
+            rule.get("resources").require("resource rules must supply at least one resource");
+        } else {
+            urls.invalidIf(namespaced, "namespaced rules cannot apply to non-resource URLs");
+            urls.invalidIf(
+                    Stream.of("apiGroups", "resources", "resourceNames")
+                            .anyMatch(list -> !rule.get(list).isEmpty()),
+                    "rules cannot apply to both regular resources and non-resource URLs");
         }
-        if (urls) {
-            if (namespaced) {
-                errors.invalidValue(
-                        path + ".nonResourceURLs",
-                        rule.path("nonResourceURLs"),
-                        "namespaced rules cannot apply to non-resource URLs");
-            }
-            if (groups || resources || !rule.path("resourceNames").isEmpty()) {
-                errors.invalidValue(
-                        path + ".nonResourceURLs",
-                        rule.path("nonResourceURLs"),
-                        "rules cannot apply to both regular resources and non-resource URLs");
-            }
-            return;
-        }
-        if (!groups) {
-            errors.required(
-                    path + ".apiGroups", "resource rules must supply at least one api group");
-        }
-        if (!resources) {
-            errors.required(
-                    path + ".resources", "resource rules must supply at least one resource");
-        }
-    }
-
-    @Override
-    public List<Cause> validateUpdate(ObjectNode role, ObjectNode old) {
-        return validateCreate(role);
     }
 }

@@ -20,7 +20,7 @@ public final class ClusterIpValidation {
         Field first = spec.get("clusterIP");
         Field addresses = spec.get("clusterIPs");
         if (first.isSet() && !addresses.isSet()) {
-            addresses = new Field(Json.array().add(first.value()), addresses.path(), spec.errors());
+            addresses = addresses.with(Json.array().add(first.value()));
         }
         if (spec.get("type").is("ExternalName")) {
             List.of(addresses, spec.get("ipFamilies"), spec.get("ipFamilyPolicy"))
@@ -43,12 +43,11 @@ public final class ClusterIpValidation {
 
     private static void validateAddresses(Field addresses, Field families) {
         if (addresses.item(0).is(HEADLESS)) {
-            addresses.invalidIf(
-                    addresses.value().size() > 1, "'None' must be the first and only value");
+            addresses.invalidIf(addresses.size() > 1, "'None' must be the first and only value");
             return;
         }
-        IpFields.requireDistinctFamilies(addresses, Json.strings(addresses.value()), "IP");
-        for (int i = 0; i < addresses.value().size(); i++) {
+        IpFields.requireDistinctFamilies(addresses, addresses.texts(), "IP");
+        for (int i = 0; i < addresses.size(); i++) {
             Field address = addresses.item(i);
             Field family = families.item(i);
             address.check(IpFields::address);

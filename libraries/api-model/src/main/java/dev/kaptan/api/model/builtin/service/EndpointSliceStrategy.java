@@ -4,7 +4,6 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.helpers.net.IpAddress;
@@ -43,11 +42,11 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        Field slice = Field.of(object);
+    public void validateCreate(Field slice) {
+
         slice.get("addressType").require();
         slice.get("endpoints").limitItems(MAX_ENDPOINTS);
-        boolean allowsLoopback = ApiServerEndpointsMatcher.matches(object);
+        boolean allowsLoopback = ApiServerEndpointsMatcher.matches(slice.object());
         for (Field endpoint : slice.get("endpoints").items()) {
             validateAddresses(
                     endpoint.get("addresses"), slice.get("addressType").text(), allowsLoopback);
@@ -61,7 +60,6 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
                 .map(port -> port.get("name"))
                 .filter(name -> !name.isEmpty())
                 .forEach(name -> name.check(NameValidation::dnsLabel));
-        return slice.causes();
     }
 
     private static void validateHints(Field hints, Function<String, List<String>> format) {
@@ -81,7 +79,7 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
             } else if (!IpFields.address(address.text()).isEmpty()) {
                 address.check(IpFields::address);
             } else if (IpAddress.isIpv4(address.text()) != type.equals("IPv4")) {
-                address.reportedAt(addresses.path()).invalid("must be an " + type + " address");
+                address.reportedAt(addresses).invalid("must be an " + type + " address");
             } else {
                 address.check(IpFields::canonicalAddress);
                 address.check(allowsLoopback ? IpFields::address : IpFields::endpointAddress);
@@ -97,11 +95,10 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        Field slice = Field.of(object);
-        slice.errors().addAll(validateCreate(object));
-        slice.get("addressType").requireUnchanged(Field.of(old).get("addressType"));
-        return slice.causes();
+    public void validateUpdate(Field slice, Field old) {
+
+        validateCreate(slice);
+        slice.get("addressType").requireUnchanged(old.get("addressType"));
     }
 
     @Override

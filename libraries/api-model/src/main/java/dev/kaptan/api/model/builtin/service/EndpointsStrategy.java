@@ -1,10 +1,7 @@
 package dev.kaptan.api.model.builtin.service;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 
@@ -29,55 +26,30 @@ public final class EndpointsStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode endpoints) {
-        var errors = new FieldErrors();
-        boolean apiServerEndpoints = ApiServerEndpointsMatcher.matches(endpoints);
-        List<ObjectNode> subsets = Json.objectsAt(endpoints, "subsets");
-        for (int i = 0; i < subsets.size(); i++) {
-            validateSubset(subsets.get(i), "subsets[" + i + "]", apiServerEndpoints, errors);
-        }
-        return errors.causes();
+    public void validateCreate(Field endpoints) {
+        boolean allowsLoopback = ApiServerEndpointsMatcher.matches(endpoints.object());
+        endpoints.get("subsets").items().forEach(subset -> validateSubset(subset, allowsLoopback));
     }
 
-    private static void validateSubset(
-            ObjectNode subset, String path, boolean apiServerEndpoints, FieldErrors errors) {
-        if (subset.path("addresses").isEmpty() && subset.path("notReadyAddresses").isEmpty()) {
-            errors.required(path, "must specify `addresses` or `notReadyAddresses`");
-        }
-        for (String list : List.of("addresses", "notReadyAddresses")) {
-            List<ObjectNode> addresses = Json.objectsAt(subset, list);
-            for (int i = 0; i < addresses.size(); i++) {
-                String ip = addresses.get(i).path("ip").asString("");
-                String place = path + "." + list + "[" + i + "].ip";
-                errors.invalid(
-                        place,
-                        ip,
-                        apiServerEndpoints ? IpFields.address(ip) : IpFields.endpointAddress(ip));
+    private static void validateSubset(Field subset, boolean allowsLoopback) {
+        List<Field> lists = List.of(subset.get("addresses"), subset.get("notReadyAddresses"));
+        subset.requiredIf(
+                lists.stream().allMatch(Field::isEmpty),
+                "must specify `addresses` or `notReadyAddresses`");
+        for (Field list : lists) {
+            for (Field address : list.items()) {
+                address.get("ip")
+                        .check(allowsLoopback ? IpFields::address : IpFields::endpointAddress);
             }
         }
-        List<ObjectNode> ports = Json.objectsAt(subset, "ports");
-        for (int i = 0; i < ports.size(); i++) {
-            validatePort(ports.get(i), path + ".ports[" + i + "]", ports.size() > 1, errors);
+        Field ports = subset.get("ports");
+        for (Field port : ports.items()) {
+            Field name = port.get("name");
+            name.requiredIf(name.isEmpty() && ports.size() > 1, "");
+            name.checkIfNotEmpty(NameValidation::dnsLabel);
+            port.get("appProtocol").checkIfSet(NameValidation::qualifiedName);
+            port.get("port").checkPort();
         }
-    }
-
-    private static void validatePort(
-            ObjectNode port, String path, boolean named, FieldErrors errors) {
-        String name = port.path("name").asString("");
-        if (named && name.isEmpty()) {
-            errors.required(path + ".name");
-        } else if (!name.isEmpty()) {
-            errors.invalid(path + ".name", name, NameValidation.dnsLabel(name));
-        }
-        new Field(port, path, errors).get("appProtocol").checkIfSet(NameValidation::qualifiedName);
-        long number = port.path("port").asLong(0);
-        NameValidation.portNumber(number)
-                .forEach(text -> errors.invalid(path + ".port", number, text));
-    }
-
-    @Override
-    public List<Cause> validateUpdate(ObjectNode endpoints, ObjectNode old) {
-        return validateCreate(endpoints);
     }
 
     @Override

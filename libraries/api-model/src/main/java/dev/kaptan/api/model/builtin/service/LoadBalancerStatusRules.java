@@ -2,8 +2,6 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.helpers.net.IpAddress;
@@ -14,9 +12,6 @@ import java.util.List;
 
 /** Defaults and validates the load balancer addresses in a Service's status as upstream does. */
 final class LoadBalancerStatusRules {
-
-    private static final String PATH = "status.loadBalancer.ingress";
-    private static final List<String> MODES = List.of("Proxy", "VIP");
 
     private LoadBalancerStatusRules() {}
 
@@ -37,34 +32,24 @@ final class LoadBalancerStatusRules {
         return Json.text(service, "spec", "type").equals("LoadBalancer");
     }
 
-    static List<Cause> validate(ObjectNode service) {
-        var errors = new FieldErrors();
-        List<ObjectNode> all = ingress(service);
-        if (!all.isEmpty() && !isLoadBalancer(service)) {
-            errors.forbidden(PATH, "may only be used when `spec.type` is 'LoadBalancer'");
-            return errors.causes();
+    static void validate(Field service) {
+        Field all = service.get("status", "loadBalancer", "ingress");
+        if (isLoadBalancer(service.object())) {
+            all.items().forEach(LoadBalancerStatusRules::validateIngress);
+        } else {
+            all.forbiddenIf(!all.isEmpty(), "may only be used when `spec.type` is 'LoadBalancer'");
         }
-        for (int i = 0; i < all.size(); i++) {
-            validate(all.get(i), PATH + "[" + i + "]", errors);
-        }
-        return errors.causes();
     }
 
-    private static void validate(ObjectNode ingress, String path, FieldErrors errors) {
-        String ip = Json.text(ingress, "ip");
-        new Field(ingress, path, errors).get("ip").checkIfSet(IpFields::address);
-        String mode = Json.text(ingress, "ipMode");
-        if (ingress.has("ipMode") && ip.isEmpty()) {
-            errors.forbidden(path + ".ipMode", "may not be specified when `ip` is not set");
-        } else if (ingress.has("ipMode") && !MODES.contains(mode)) {
-            errors.notSupported(path + ".ipMode", mode, MODES);
+    private static void validateIngress(Field ingress) {
+        ingress.get("ip").checkIfSet(IpFields::address);
+        if (ingress.get("ip").isEmpty()) {
+            ingress.get("ipMode").forbidIfSet("may not be specified when `ip` is not set");
+        } else {
+            ingress.get("ipMode").checkOneOf("Proxy", "VIP");
         }
-        String host = Json.text(ingress, "hostname");
-        if (!host.isEmpty()) {
-            errors.invalid(path + ".hostname", host, NameValidation.dnsSubdomain(host));
-            if (IpAddress.isValid(host)) {
-                errors.invalid(path + ".hostname", host, "must be a DNS name, not an IP address");
-            }
-        }
+        Field host = ingress.get("hostname");
+        host.checkIfNotEmpty(NameValidation::dnsSubdomain);
+        host.invalidIf(IpAddress.isValid(host.text()), "must be a DNS name, not an IP address");
     }
 }

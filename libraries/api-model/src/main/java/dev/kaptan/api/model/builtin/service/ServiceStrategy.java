@@ -6,7 +6,6 @@ import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
@@ -112,18 +111,18 @@ public final class ServiceStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode service) {
-        return ServiceValidation.validate(service, release);
+    public void validateCreate(Field service) {
+        ServiceValidation.validate(service, release);
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode service, ObjectNode old) {
-        return ServiceValidation.validateUpdate(service, old, release);
+    public void validateUpdate(Field service, Field old) {
+        ServiceValidation.validateUpdate(service, old, release);
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode service, ObjectNode old) {
-        return LoadBalancerStatusRules.validate(service);
+    public void validateStatusUpdate(Field service, Field old) {
+        LoadBalancerStatusRules.validate(service);
     }
 
     @Override

@@ -2,13 +2,11 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 
 import tools.jackson.databind.JsonNode;
 
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Validates the traffic routing fields of a Service as upstream does. */
@@ -19,33 +17,34 @@ final class ServiceTrafficValidation {
     private static final String BALANCER = "LoadBalancer";
     private static final String RANGES = "spec.LoadBalancerSourceRanges";
     private static final int MAX_AFFINITY_SECONDS = 86_400;
-    private static final List<String> DISTRIBUTIONS =
-            List.of("PreferClose", "PreferSameNode", "PreferSameZone");
 
     private ServiceTrafficValidation() {}
 
     static void validate(Field service, KubernetesRelease release) {
-        JsonNode spec = service.get("spec").value();
-        FieldErrors errors = service.errors();
+        Field spec = service.get("spec");
         validateAnnotations(service, release);
-        service.get("spec", "loadBalancerSourceRanges")
-                .reportedAt(RANGES)
-                .items()
-                .forEach(range -> range.check(text -> IpFields.cidr(text.strip(), release)));
-        validateLoadBalancer(spec, errors);
-        validateSessionAffinity(spec, errors);
-        JsonNode policy = spec.path("externalTrafficPolicy");
-        if (!policy.isMissingNode() && !isExternallyAccessible(spec)) {
-            errors.invalid(
-                    "spec.externalTrafficPolicy",
-                    policy.asString(""),
-                    "may only be set for externally-accessible services");
+        Field ranges = spec.get("loadBalancerSourceRanges").reportedAt(RANGES);
+        ranges.items().forEach(range -> range.check(text -> IpFields.cidr(text.strip(), release)));
+        if (!spec.get("type").is(BALANCER)) {
+            String why = "may only be used when `type` is 'LoadBalancer'";
+            ranges.forbiddenIf(!ranges.isEmpty(), why);
+            spec.get("allocateLoadBalancerNodePorts").forbidIfSet(why);
+            spec.get("loadBalancerClass").forbidIfSet(why);
         }
-        JsonNode distribution = spec.path("trafficDistribution");
-        if (!distribution.isMissingNode() && !DISTRIBUTIONS.contains(distribution.asString(""))) {
-            errors.notSupported(
-                    "spec.trafficDistribution", distribution.asString(""), DISTRIBUTIONS);
+        spec.get("loadBalancerClass").checkIfSet(NameValidation::qualifiedName);
+        if (spec.get("sessionAffinity").is("ClientIP")) {
+            Field seconds = spec.get("sessionAffinityConfig", "clientIP", "timeoutSeconds").or(1);
+            seconds.requireBetween(
+                    1,
+                    MAX_AFFINITY_SECONDS,
+                    "must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
         }
+        Field policy = spec.get("externalTrafficPolicy");
+        policy.invalidIf(
+                policy.isSet() && !isExternallyAccessible(spec.value()),
+                "may only be set for externally-accessible services");
+        spec.get("trafficDistribution")
+                .checkOneOf("PreferClose", "PreferSameNode", "PreferSameZone");
     }
 
     private static boolean isExternallyAccessible(JsonNode spec) {
@@ -54,38 +53,6 @@ final class ServiceTrafficValidation {
             case "ClusterIP" -> !spec.path("externalIPs").isEmpty();
             default -> false;
         };
-    }
-
-    private static void validateLoadBalancer(JsonNode spec, FieldErrors errors) {
-        JsonNode ranges = spec.path("loadBalancerSourceRanges");
-        if (!spec.path("type").asString("").equals(BALANCER)) {
-            String why = "may only be used when `type` is 'LoadBalancer'";
-            if (!ranges.isEmpty()) {
-                errors.forbidden(RANGES, why);
-            }
-            for (String field : List.of("allocateLoadBalancerNodePorts", "loadBalancerClass")) {
-                if (spec.has(field)) {
-                    errors.forbidden("spec." + field, why);
-                }
-            }
-        }
-        if (spec.has("loadBalancerClass")) {
-            String name = spec.path("loadBalancerClass").asString("");
-            errors.invalid("spec.loadBalancerClass", name, NameValidation.qualifiedName(name));
-        }
-    }
-
-    private static void validateSessionAffinity(JsonNode spec, FieldErrors errors) {
-        JsonNode seconds =
-                spec.path("sessionAffinityConfig").path("clientIP").path("timeoutSeconds");
-        boolean clientIpAffinity = spec.path("sessionAffinity").asString("").equals("ClientIP");
-        long value = seconds.asLong(1);
-        if (clientIpAffinity && (value <= 0 || value > MAX_AFFINITY_SECONDS)) {
-            errors.invalid(
-                    "spec.sessionAffinityConfig.clientIP.timeoutSeconds",
-                    value,
-                    "must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
-        }
     }
 
     private static void validateAnnotations(Field service, KubernetesRelease release) {

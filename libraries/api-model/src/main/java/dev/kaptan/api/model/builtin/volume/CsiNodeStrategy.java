@@ -5,14 +5,12 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashMap;
-import java.util.List;
 
 /**
  * The strategy for CSINodes. A driver can be added and removed, but its entry cannot be changed.
@@ -21,36 +19,33 @@ public record CsiNodeStrategy(KubernetesRelease release) implements KindStrategy
     private static final int MAX_NODE_ID_LENGTH = 256;
 
     @Override
-    public List<Cause> validateCreate(ObjectNode node) {
-        Field drivers = Field.of(node).get("spec", "drivers");
+    public void validateCreate(Field node) {
+        Field drivers = node.get("spec", "drivers");
         drivers.requireUnique(driver -> driver.get("name"));
         for (Field driver : drivers.items()) {
             driver.get("nodeID").limitLength(MAX_NODE_ID_LENGTH);
             driver.get("allocatable", "count").requireNonNegative();
-            driver.get("topologyKeys").requireUnique(key -> key.reportedAt(driver.path()));
+            driver.get("topologyKeys").requireUnique(key -> key.reportedAt(driver));
             driver.get("topologyKeys")
                     .items()
                     .forEach(key ->
-                            key.reportedAt(driver.path())
-                                    .checkRequired(NameValidation::qualifiedName));
+                            key.reportedAt(driver).checkRequired(NameValidation::qualifiedName));
         }
-        return drivers.causes();
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode node, ObjectNode old) {
-        Field drivers = Field.of(node).get("spec", "drivers");
-        drivers.errors().addAll(validateCreate(node));
+    public void validateUpdate(Field node, Field old) {
+        Field drivers = node.get("spec", "drivers");
+        validateCreate(node);
         var before = new HashMap<String, JsonNode>();
-        Json.objectsAt(old, "spec", "drivers")
+        Json.objectsAt(old.value(), "spec", "drivers")
                 .forEach(driver -> before.put(Json.text(driver, "name"), immutableFields(driver)));
-        for (ObjectNode driver : Json.objectsAt(node, "spec", "drivers")) {
+        for (ObjectNode driver : Json.objectsAt(node.value(), "spec", "drivers")) {
             JsonNode fields = immutableFields(driver);
             drivers.invalidIf(
                     !fields.equals(before.getOrDefault(Json.text(driver, "name"), fields)),
                     "field is immutable");
         }
-        return drivers.causes();
     }
 
     private JsonNode immutableFields(ObjectNode driver) {

@@ -5,9 +5,6 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
 
@@ -49,38 +46,27 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode claim) {
-        var errors = new FieldErrors();
-        JsonNode spec = claim.path("spec");
-        PersistentVolumeClaimValidation.validateSpec(spec, "spec", errors);
-
-        return errors.causes();
-    }
-
-    private static JsonNode requestedStorage(ObjectNode claim) {
-        return Json.at(claim, "spec", "resources", "requests", "storage");
+    public void validateCreate(Field claim) {
+        PersistentVolumeClaimValidation.validateSpec(claim.get("spec"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode claim, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(claim));
-        validateClassUpdate(new Field(claim, "", errors), Field.of(old));
-        boolean bound = Json.text(old, "status", "phase").equals("Bound");
+    public void validateUpdate(Field claim, Field old) {
+        validateCreate(claim);
+        validateClassUpdate(claim, old);
+        boolean bound = old.get("status", "phase").is("Bound");
+        Field requested = claim.get("spec", "resources", "requests", "storage");
         if (!SemanticEquality.isEqual(
-                immutableFields(claim, old, bound), immutableFields(old, old, bound))) {
-            errors.forbidden(
-                    "spec",
-                    "spec is immutable after creation except resources.requests and"
-                            + " volumeAttributesClassName for bound claims");
-        } else if (shrinks(requestedStorage(claim), requestedStorage(old))
-                && !shrinks(
-                        Json.at(old, "status", "capacity", "storage"), requestedStorage(claim))) {
-            errors.forbidden(
-                    "spec.resources.requests.storage",
-                    "field can not be less than status.capacity");
+                immutableFields(claim.object(), old.object(), bound),
+                immutableFields(old.object(), old.object(), bound))) {
+            claim.get("spec")
+                    .forbidden(
+                            "spec is immutable after creation except resources.requests and"
+                                    + " volumeAttributesClassName for bound claims");
+        } else if (isLess(requested, old.get("spec", "resources", "requests", "storage"))
+                && !isLess(old.get("status", "capacity", "storage"), requested)) {
+            requested.forbidden("field can not be less than status.capacity");
         }
-        return errors.causes();
     }
 
     /**
@@ -106,11 +92,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         return spec;
     }
 
-    private static boolean shrinks(JsonNode desired, JsonNode capacity) {
-        return !desired.isMissingNode()
-                && !capacity.isMissingNode()
-                && Quantity.parse(desired.asString()).compareTo(Quantity.parse(capacity.asString()))
-                        < 0;
+    private static boolean isLess(Field size, Field other) {
+        return size.isSet() && other.isSet() && size.quantity().compareTo(other.quantity()) < 0;
     }
 
     @Override
@@ -120,8 +103,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode claim, ObjectNode old) {
-        Field status = Field.of(claim).get("status");
+    public void validateStatusUpdate(Field claim, Field old) {
+        Field status = claim.get("status");
         for (Field amounts : List.of(status.get("capacity"), status.get("allocatedResources"))) {
             amounts.keys().stream()
                     .map(amounts::key)
@@ -132,28 +115,24 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         }
         Field resizes = status.get("allocatedResourceStatuses");
         for (Field byResource : List.of(status.get("allocatedResources"), resizes)) {
-            byResource
-                    .keys()
-                    .forEach(name ->
-                            status.errors()
-                                    .invalid(
-                                            byResource.path(),
-                                            name,
-                                            ResourceNames.isNative(name) && !name.equals("storage")
-                                                    ? List.of("supported values: \"storage\"")
-                                                    : NameValidation.qualifiedName(name)));
+            for (String name : byResource.keys()) {
+                if (ResourceNames.isNative(name) && !name.equals("storage")) {
+                    byResource.invalid(name, "supported values: \"storage\"");
+                } else {
+                    byResource.check(name, NameValidation::qualifiedName);
+                }
+            }
         }
         resizes.keys()
                 .forEach(name ->
                         resizes.key(name)
-                                .reportedAt(resizes.path())
+                                .reportedAt(resizes)
                                 .requireOneOf(
                                         "ControllerResizeInProgress",
                                         "ControllerResizeInfeasible",
                                         "NodeResizePending",
                                         "NodeResizeInProgress",
                                         "NodeResizeInfeasible"));
-        return status.causes();
     }
 
     @Override

@@ -6,8 +6,6 @@ import dev.kaptan.api.model.builtin.pod.NodeSelectorValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.DeprecatedNodeLabels;
 import dev.kaptan.api.model.validation.Field;
 
@@ -81,13 +79,11 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode volume) {
-        var errors = new FieldErrors();
-        JsonNode spec = volume.path("spec");
-        PersistentVolumeClaimValidation.validateAccessModes(
-                spec.path("accessModes"), "spec.accessModes", errors);
-        validateCapacity(spec.path("capacity"), errors);
-        validateSource(new Field(spec, "spec", errors));
+    public void validateCreate(Field volume) {
+        Field spec = volume.get("spec");
+        PersistentVolumeClaimValidation.validateAccessModes(spec.get("accessModes"));
+        validateCapacity(spec.get("capacity"));
+        validateSource(spec);
         if (Stream.of(
                         "hostPath",
                         "local",
@@ -98,57 +94,34 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
                         "portworxVolume",
                         "csi")
                 .anyMatch(spec::has)) {
-            new Field(volume, "", errors)
-                    .get("metadata", "annotations", "volume.beta.kubernetes.io/mount-options")
+            volume.get("metadata", "annotations", "volume.beta.kubernetes.io/mount-options")
                     .forbidIfSet("may not specify mount options for this volume type");
         }
-        validateNodeAffinity(spec, errors);
-        validateAttributesClass(spec, errors);
-        if (Json.text(spec, "hostPath", "path").equals("/")
-                && Json.text(spec, "persistentVolumeReclaimPolicy").equals("Recycle")) {
-            errors.forbidden(
-                    "spec.persistentVolumeReclaimPolicy",
-                    "may not be 'recycle' for a hostPath mount of '/'");
-        }
-        return errors.causes();
-    }
-
-    private static void validateCapacity(JsonNode capacity, FieldErrors errors) {
-        if (capacity.isEmpty()) {
-            errors.required("spec.capacity");
-        }
-        if (capacity.has("storage") && capacity.size() == 1) {
-            PersistentVolumeClaimValidation.validateSize(
-                    capacity.path("storage"), "spec.capacity[storage]", errors);
-        } else {
-            errors.notSupportedValue(
-                    "spec.capacity",
-                    capacity.isMissingNode() ? "null" : capacity,
-                    List.of("storage"));
-        }
-    }
-
-    private static void validateNodeAffinity(JsonNode spec, FieldErrors errors) {
         if (spec.has("nodeAffinity")) {
-            NodeSelectorValidation.validateRequired(
-                    Json.at(spec, "nodeAffinity", "required"),
-                    "spec.nodeAffinity.required",
-                    errors);
-        } else if (spec.has("local")) {
-            errors.required("spec.nodeAffinity", "Local volume requires node affinity");
+            NodeSelectorValidation.validateRequired(spec.get("nodeAffinity", "required"));
+        } else {
+            spec.get("nodeAffinity")
+                    .requiredIf(spec.has("local"), "Local volume requires node affinity");
         }
+        if (spec.has("volumeAttributesClassName")) {
+            spec.get("volumeAttributesClassName").require("an empty string is disallowed");
+            spec.get("csi")
+                    .requiredIf(
+                            !spec.has("csi"),
+                            "has to be specified when using volumeAttributesClassName");
+        }
+        Field policy = spec.get("persistentVolumeReclaimPolicy");
+        policy.forbiddenIf(
+                spec.get("hostPath", "path").is("/") && policy.is("Recycle"),
+                "may not be 'recycle' for a hostPath mount of '/'");
     }
 
-    /** Only CSI volumes support a VolumeAttributesClass (KEP-3751). */
-    private static void validateAttributesClass(JsonNode spec, FieldErrors errors) {
-        if (!spec.has("volumeAttributesClassName")) {
-            return;
-        }
-        if (Json.text(spec, "volumeAttributesClassName").isEmpty()) {
-            errors.required("spec.volumeAttributesClassName", "an empty string is disallowed");
-        }
-        if (!spec.has("csi")) {
-            errors.required("spec.csi", "has to be specified when using volumeAttributesClassName");
+    private static void validateCapacity(Field capacity) {
+        capacity.require();
+        if (capacity.has("storage") && capacity.size() == 1) {
+            PersistentVolumeClaimValidation.validateSize(capacity.key("storage"));
+        } else {
+            capacity.notSupported(capacity.isSet() ? capacity.value() : "null", List.of("storage"));
         }
     }
 
@@ -162,40 +135,30 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode volume, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(volume));
-        JsonNode before = old.path("spec");
-        ObjectNode source = source(volume.path("spec")).deepCopy();
+    public void validateUpdate(Field volume, Field old) {
+        validateCreate(volume);
+        Field spec = volume.get("spec");
+        Field before = old.get("spec");
+        ObjectNode source = source(spec.value()).deepCopy();
         if (source.get("csi") instanceof ObjectNode csi
-                && !before.path("csi").has("controllerExpandSecretRef")) {
+                && !before.get("csi").has("controllerExpandSecretRef")) {
             csi.remove("controllerExpandSecretRef"); // It may be set once.
         }
-        Field spec = new Field(volume, "", errors).get("spec");
-        spec.get("nodeAffinity")
-                .reportedAt("nodeAffinity")
-                .invalidIf(
-                        before.has("nodeAffinity")
-                                && !withCurrentLabels(before.get("nodeAffinity"))
-                                        .equals(
-                                                withCurrentLabels(
-                                                        spec.get("nodeAffinity").value())),
-                        "field is immutable, except for updating from beta label to GA");
-        if (before.has("volumeAttributesClassName")
-                && !spec.get("volumeAttributesClassName").isSet()) {
-            spec.get("volumeAttributesClassName")
-                    .forbidden("update from non-nil value to nil is forbidden");
-        }
-        if (!SemanticEquality.isEqual(source, source(before))) {
-            errors.forbidden(
-                    "spec.persistentvolumesource",
-                    "spec.persistentvolumesource is immutable after creation");
-        }
-        JsonNode mode = Json.at(volume, "spec", "volumeMode");
-        if (!mode.equals(before.path("volumeMode"))) {
-            errors.immutable("volumeMode", mode);
-        }
-        return errors.causes();
+        Field affinity = spec.get("nodeAffinity").reportedAt("nodeAffinity");
+        affinity.invalidIf(
+                before.has("nodeAffinity")
+                        && !withCurrentLabels(before.get("nodeAffinity").value())
+                                .equals(withCurrentLabels(affinity.value())),
+                "field is immutable, except for updating from beta label to GA");
+        Field attributes = spec.get("volumeAttributesClassName");
+        attributes.forbiddenIf(
+                before.has("volumeAttributesClassName") && !attributes.isSet(),
+                "update from non-nil value to nil is forbidden");
+        spec.get("persistentvolumesource")
+                .forbiddenIf(
+                        !SemanticEquality.isEqual(source, source(before.value())),
+                        "spec.persistentvolumesource is immutable after creation");
+        spec.get("volumeMode").reportedAt("volumeMode").requireUnchanged(before.get("volumeMode"));
     }
 
     /** Requires exactly one source, and validates it. */

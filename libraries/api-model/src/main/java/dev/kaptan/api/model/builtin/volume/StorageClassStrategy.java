@@ -1,16 +1,12 @@
 package dev.kaptan.api.model.builtin.volume;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.DeprecatedNodeLabels;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashMap;
@@ -29,50 +25,36 @@ public final class StorageClassStrategy implements KindStrategy {
                     List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode"));
 
     @Override
-    public List<Cause> validateCreate(ObjectNode storageClass) {
-        var errors = new FieldErrors();
-        validateParameters(new Field(storageClass, "", errors).get("parameters"));
-        List<ObjectNode> topologies = Json.objectsAt(storageClass, "allowedTopologies");
+    public void validateCreate(Field storageClass) {
+        validateParameters(storageClass.get("parameters"));
         var seen = new HashSet<Map<String, Set<String>>>();
         seen.add(Map.of()); // upstream reports a term without expressions as a duplicate
-        for (int i = 0; i < topologies.size(); i++) {
-            String path = "allowedTopologies[" + i + "].matchLabelExpressions";
-            if (!seen.add(values(topologies.get(i), path, errors))) {
-                errors.duplicate(path, "");
+        for (Field topology : storageClass.get("allowedTopologies").items()) {
+            Field expressions = topology.get("matchLabelExpressions");
+            if (!seen.add(values(expressions))) {
+                expressions.duplicate("\"\"", "");
             }
         }
-        return errors.causes();
     }
 
     /** Returns a topology term's allowed values by label key, and reports duplicates. */
-    private static Map<String, Set<String>> values(
-            ObjectNode topology, String path, FieldErrors errors) {
+    private static Map<String, Set<String>> values(Field expressions) {
         var byKey = new HashMap<String, Set<String>>();
-        List<ObjectNode> expressions = Json.objectsAt(topology, "matchLabelExpressions");
-        for (int i = 0; i < expressions.size(); i++) {
-            String place = path + "[" + i + "]";
+        for (Field expression : expressions.items()) {
             var values = new HashSet<String>();
-            JsonNode stated = expressions.get(i).path("values");
-            for (int j = 0; j < stated.size(); j++) {
-                String value = stated.get(j).asString("");
-                if (!values.add(value)) {
-                    errors.duplicate(place + ".values[" + j + "]", value);
-                }
-            }
-            String key = expressions.get(i).path("key").asString("");
-            if (byKey.put(key, values) != null) {
-                errors.duplicate(place + ".key", key);
+            expression.get("values").items().forEach(value -> value.requireNew(values));
+            Field key = expression.get("key").or("");
+            if (byKey.put(key.text(), values) != null) {
+                key.duplicate();
             }
         }
         return byKey;
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode storageClass, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(storageClass));
-        errors.addAll(IMMUTABLE_FIELDS.validateUpdate(storageClass, old));
-        return errors.causes();
+    public void validateUpdate(Field storageClass, Field old) {
+        validateCreate(storageClass);
+        IMMUTABLE_FIELDS.validateUpdate(storageClass, old);
     }
 
     static void validateParameters(Field parameters) {
@@ -82,7 +64,7 @@ public final class StorageClassStrategy implements KindStrategy {
                         .mapToLong(key -> key.length() + parameters.key(key).text().length())
                         .sum()
                 > MAX_PARAMETER_BYTES) {
-            parameters.errors().tooLong(parameters.path(), MAX_PARAMETER_BYTES);
+            parameters.tooLong(MAX_PARAMETER_BYTES);
         }
     }
 

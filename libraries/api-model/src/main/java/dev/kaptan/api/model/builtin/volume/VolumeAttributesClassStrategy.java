@@ -2,10 +2,7 @@ package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
@@ -15,14 +12,13 @@ public final class VolumeAttributesClassStrategy implements KindStrategy {
             new ImmutableFieldsStrategy(List.of("driverName", "parameters"));
 
     @Override
-    public List<Cause> validateCreate(ObjectNode object) {
-        Field parameters = Field.of(object).get("parameters");
+    public void validateCreate(Field object) {
+        Field parameters = object.get("parameters");
         StorageClassStrategy.validateParameters(parameters);
-        return parameters.causes();
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return IMMUTABLE_FIELDS.validateUpdate(object, old);
+    public void validateUpdate(Field object, Field old) {
+        IMMUTABLE_FIELDS.validateUpdate(object, old);
     }
 }

@@ -3,13 +3,11 @@ package dev.kaptan.api.model.builtin.workload;
 import dev.kaptan.api.model.builtin.pod.PodWarnings;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.cron.CronSchedule;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.DateTimeException;
@@ -17,6 +15,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The strategy for CronJobs, based on upstream's registry/batch/cronjob. */
 public final class CronJobStrategy extends SpecStatusStrategy {
@@ -26,8 +25,6 @@ public final class CronJobStrategy extends SpecStatusStrategy {
      */
     private static final int MAX_NAME_LENGTH = 52;
 
-    private static final String JOB = "spec.jobTemplate.spec";
-
     @Override
     public void applyDefaults(ObjectNode cronJob) {
         if (Json.at(cronJob, "spec", "jobTemplate", "spec") instanceof ObjectNode spec) {
@@ -36,76 +33,58 @@ public final class CronJobStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode cronJob) {
-        var errors = new FieldErrors();
-        String name = Json.text(cronJob, "metadata", "name");
-        if (name.length() > MAX_NAME_LENGTH) {
-            errors.invalid("metadata.name", name, "must be no more than 52 characters");
-        }
-        validate(cronJob.path("spec"), errors);
-        return errors.causes();
+    public void validateCreate(Field cronJob) {
+        Field name = cronJob.get("metadata", "name");
+        name.invalidIf(
+                name.text().length() > MAX_NAME_LENGTH, "must be no more than 52 characters");
+        validate(cronJob.get("spec"));
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode cronJob, ObjectNode old) {
-        var errors = new FieldErrors();
-        validate(cronJob.path("spec"), errors);
-        return errors.causes();
+    public void validateUpdate(Field cronJob, Field old) {
+        validate(cronJob.get("spec"));
     }
 
-    private static void validate(JsonNode spec, FieldErrors errors) {
-        validateSchedule(spec, errors);
-        for (String count :
-                List.of(
-                        "startingDeadlineSeconds",
-                        "successfulJobsHistoryLimit",
-                        "failedJobsHistoryLimit")) {
-            errors.requireNonNegative("spec." + count, spec.path(count).asLong(0));
+    private static void validate(Field spec) {
+        validateSchedule(spec);
+        Stream.of("startingDeadlineSeconds", "successfulJobsHistoryLimit", "failedJobsHistoryLimit")
+                .forEach(count -> spec.get(count).requireNonNegative());
+        Field job = spec.get("jobTemplate", "spec");
+        job.get("selector").invalidIf(job.has("selector"), "`selector` will be auto-generated");
+        if (job.get("manualSelector").flag()) {
+            job.get("manualSelector").requireOneOf("nil", "false");
         }
-        JsonNode job = Json.at(spec, "jobTemplate", "spec");
-        if (job.has("selector")) {
-            errors.invalidValue(
-                    JOB + ".selector", job.path("selector"), "`selector` will be auto-generated");
-        }
-        if (job.path("manualSelector").asBoolean(false)) {
-            errors.notSupported(JOB + ".manualSelector", "true", List.of("nil", "false"));
-        }
-        JobSpecValidation.validate(job, JOB, errors);
+        JobSpecValidation.validate(job);
     }
 
-    private static void validateSchedule(JsonNode spec, FieldErrors errors) {
-        String schedule = spec.path("schedule").asString("");
+    private static void validateSchedule(Field spec) {
+        Field schedule = spec.get("schedule");
         if (schedule.isEmpty()) {
-            errors.required("spec.schedule");
+            schedule.required("");
             return;
         }
         try {
-            CronSchedule.parse(schedule, ZoneOffset.UTC);
+            CronSchedule.parse(schedule.text(), ZoneOffset.UTC);
         } catch (IllegalArgumentException e) {
-            errors.invalid("spec.schedule", schedule, String.valueOf(e.getMessage()));
+            schedule.invalid(String.valueOf(e.getMessage()));
         }
-        if (schedule.contains("TZ")) {
-            errors.invalid(
-                    "spec.schedule",
-                    schedule,
-                    "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
-        }
+        schedule.invalidIf(
+                schedule.text().contains("TZ"),
+                "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
         if (spec.has("timeZone")) {
-            validateTimeZone(spec.path("timeZone").asString(""), errors);
+            validateTimeZone(spec.get("timeZone"));
         }
     }
 
-    private static void validateTimeZone(String zone, FieldErrors errors) {
+    private static void validateTimeZone(Field zone) {
         if (zone.isEmpty()) {
-            errors.invalid("spec.timeZone", zone, "timeZone must be nil or non-empty string");
-        } else if (zone.equalsIgnoreCase("local")) {
-            errors.invalid(
-                    "spec.timeZone",
-                    zone,
+            zone.invalid("timeZone must be nil or non-empty string");
+        } else if (zone.text().equalsIgnoreCase("local")) {
+            zone.invalid(
                     "timeZone must be an explicit time zone as defined in"
                             + " https://www.iana.org/time-zones");
-        } else if (!isKnownZone(zone)) {
-            errors.invalid("spec.timeZone", zone, "unknown time zone " + zone);
+        } else if (!isKnownZone(zone.text())) {
+            zone.invalid("unknown time zone " + zone.text());
         }
     }
 

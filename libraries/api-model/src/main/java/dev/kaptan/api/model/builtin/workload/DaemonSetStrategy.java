@@ -2,10 +2,9 @@ package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IntOrPercentValidation;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.List;
 /** The strategy for DaemonSets, based on upstream's registry/apps/daemonset. */
 public final class DaemonSetStrategy extends WorkloadStrategy {
 
-    private static final String ROLLING = "spec.updateStrategy.rollingUpdate";
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
 
     @Override
@@ -69,26 +67,23 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void validateKindFields(ObjectNode set, FieldErrors errors) {
-        JsonNode spec = set.path("spec");
-        new Field(spec.path("updateStrategy").path("type"), "spec.updateStrategy", errors)
-                .requireOneOf("OnDelete", "RollingUpdate");
-        errors.requireNonNegative(
-                "spec.revisionHistoryLimit", spec.path("revisionHistoryLimit").asLong(0));
-        if (!Json.text(spec, "updateStrategy", "type").equals("RollingUpdate")) {
+    void validateKindFields(Field spec) {
+        Field strategy = spec.get("updateStrategy");
+        strategy.get("type").reportedAt(strategy).requireOneOf("OnDelete", "RollingUpdate");
+        spec.get("revisionHistoryLimit").requireNonNegative();
+        if (!strategy.get("type").is("RollingUpdate")) {
             return;
         }
-        JsonNode rolling = Json.at(spec, "updateStrategy", "rollingUpdate");
-        IntOrPercent unavailable = IntOrPercent.of(rolling.path("maxUnavailable"));
-        IntOrPercent surge = IntOrPercent.of(rolling.path("maxSurge"));
-        unavailable.validate(ROLLING + ".maxUnavailable", true, errors);
-        surge.validate(ROLLING + ".maxSurge", true, errors);
-        if (unavailable.isZero() && surge.isZero()) {
-            errors.required(ROLLING + ".maxUnavailable", "cannot be 0 when maxSurge is 0");
-        } else if (!unavailable.isZero() && !surge.isZero()) {
-            errors.invalidValue(
-                    ROLLING + ".maxSurge",
-                    surge.format(),
+        Field unavailable = strategy.get("rollingUpdate", "maxUnavailable");
+        Field surge = strategy.get("rollingUpdate", "maxSurge");
+        IntOrPercentValidation.validate(unavailable, true);
+        IntOrPercentValidation.validate(surge, true);
+        if (IntOrPercentValidation.isZero(unavailable)) {
+            unavailable.requiredIf(
+                    IntOrPercentValidation.isZero(surge), "cannot be 0 when maxSurge is 0");
+        } else {
+            surge.invalidIf(
+                    !IntOrPercentValidation.isZero(surge),
                     "may not be set when maxUnavailable is non-zero");
         }
     }

@@ -2,18 +2,15 @@ package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IntOrPercentValidation;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
 /** The strategy for Deployments, based on upstream's registry/apps/deployment. */
 public final class DeploymentStrategy extends WorkloadStrategy {
-
-    private static final String STRATEGY = "spec.strategy";
 
     @Override
     void applyKindDefaults(ObjectNode spec) {
@@ -29,46 +26,29 @@ public final class DeploymentStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void validateKindFields(ObjectNode deployment, FieldErrors errors) {
-        JsonNode spec = deployment.path("spec");
-        validateStrategy(spec.path("strategy"), errors);
-        errors.requireNonNegative(
-                "spec.revisionHistoryLimit", spec.path("revisionHistoryLimit").asLong(0));
-        if (spec.has("progressDeadlineSeconds")) {
-            long deadline = spec.path("progressDeadlineSeconds").asLong(0);
-            errors.requireNonNegative("spec.progressDeadlineSeconds", deadline);
-            if (deadline <= spec.path("minReadySeconds").asLong(0)) {
-                errors.invalid(
-                        "spec.progressDeadlineSeconds",
-                        deadline,
-                        "must be greater than minReadySeconds");
-            }
-        }
+    void validateKindFields(Field spec) {
+        validateStrategy(spec.get("strategy"));
+        spec.get("revisionHistoryLimit").requireNonNegative();
+        Field deadline = spec.get("progressDeadlineSeconds");
+        deadline.requireNonNegative();
+        deadline.invalidIf(
+                deadline.isSet() && deadline.number() <= spec.get("minReadySeconds").number(),
+                "must be greater than minReadySeconds");
     }
 
-    private static void validateStrategy(JsonNode strategy, FieldErrors errors) {
-        new Field(strategy.path("type"), STRATEGY, errors)
-                .requireOneOf("Recreate", "RollingUpdate");
-        JsonNode rolling = strategy.path("rollingUpdate");
-        if (strategy.path("type").asString("").equals("Recreate")) {
-            if (rolling.isObject()) {
-                errors.forbidden(
-                        STRATEGY + ".rollingUpdate",
-                        "may not be specified when strategy `type` is 'Recreate'");
-            }
-            return;
-        }
-        if (!rolling.isObject()) {
-            return;
-        }
-        IntOrPercent unavailable = IntOrPercent.of(rolling.path("maxUnavailable"));
-        IntOrPercent surge = IntOrPercent.of(rolling.path("maxSurge"));
-        unavailable.validate(STRATEGY + ".rollingUpdate.maxUnavailable", true, errors);
-        surge.validate(STRATEGY + ".rollingUpdate.maxSurge", false, errors);
-        if (unavailable.isZero() && surge.isZero()) {
-            errors.invalidValue(
-                    STRATEGY + ".rollingUpdate.maxUnavailable",
-                    unavailable.format(),
+    private static void validateStrategy(Field strategy) {
+        strategy.get("type").reportedAt(strategy).requireOneOf("Recreate", "RollingUpdate");
+        Field rolling = strategy.get("rollingUpdate");
+        if (strategy.get("type").is("Recreate")) {
+            rolling.forbidIfSet("may not be specified when strategy `type` is 'Recreate'");
+        } else if (rolling.isSet()) {
+            Field unavailable = rolling.get("maxUnavailable");
+            Field surge = rolling.get("maxSurge");
+            IntOrPercentValidation.validate(unavailable, true);
+            IntOrPercentValidation.validate(surge, false);
+            unavailable.invalidIf(
+                    IntOrPercentValidation.isZero(unavailable)
+                            && IntOrPercentValidation.isZero(surge),
                     "may not be 0 when `maxSurge` is 0");
         }
     }

@@ -1,12 +1,10 @@
 package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.selector.LabelSelector;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -44,53 +42,58 @@ final class JobSelectorRules {
      * Requires the selector to match the template and, unless {@code manualSelector} is true, to be
      * the generated one.
      */
-    static void validate(ObjectNode job, FieldErrors errors) {
-        validate(job, true, errors);
+    static void validate(Field job) {
+        validate(job, true);
     }
 
     /**
      * Like {@link #validate}, but only if the update changes the selector or the template labels. A
      * stored Job that fails validation can thus still have its finalizers removed.
      */
-    static void validateUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
-        JsonNode before = labels(old);
-        if (isManual(job) != isManual(old)
-                || !selector(job).equals(selector(old))
-                || !SemanticEquality.isEqual(labels(job), before)) {
-            validate(job, before.has(UID) && before.has(NAME), errors);
+    static void validateUpdate(Field job, Field old) {
+        Field before = labels(old);
+        if (isManual(job.object()) != isManual(old.object())
+                || !job.get("spec", "selector").value().equals(old.get("spec", "selector").value())
+                || labels(job).differsFrom(before)) {
+            validate(job, before.has(UID) && before.has(NAME));
         }
     }
 
-    private static void validate(ObjectNode job, boolean withPrefixed, FieldErrors errors) {
-        if (selector(job).isMissingNode()) {
-            errors.required("spec.selector");
-        } else if (!isManual(job)) {
-            validateGenerated(job, withPrefixed, errors);
+    private static void validate(Field job, boolean withPrefixed) {
+        Field spec = job.get("spec");
+        if (!spec.has("selector")) {
+            spec.get("selector").required("");
+        } else if (!isManual(job.object())) {
+            validateGenerated(job, withPrefixed);
         }
-        WorkloadSelectorValidation.validateMatchesTemplate(job.path("spec"), errors);
+        WorkloadSelectorValidation.validateMatchesTemplate(spec);
     }
 
-    private static void validateGenerated(
-            ObjectNode job, boolean withPrefixed, FieldErrors errors) {
-        ObjectNode expected = generatedLabels(job);
+    private static void validateGenerated(Field job, boolean withPrefixed) {
+        ObjectNode expected = generatedLabels(job.object());
         if (!withPrefixed) {
             expected.remove(List.of(UID, NAME));
         }
-        JsonNode labels = labels(job);
-        for (var label : expected.properties()) {
-            String path = "spec.template.metadata.labels[%s]".formatted(label.getKey());
-            String detail = "must be '%s'".formatted(label.getValue().asString());
-            if (!labels.has(label.getKey())) {
-                errors.required(path, detail);
-            } else if (!labels.get(label.getKey()).equals(label.getValue())) {
-                errors.invalidValue(path, labels, detail);
+        Field labels = labels(job);
+        for (var entry : expected.properties()) {
+            Field label = labels.key(entry.getKey());
+            String detail = "must be '%s'".formatted(entry.getValue().asString());
+            if (!label.isSet()) {
+                label.required(detail);
+            } else if (!label.value().equals(entry.getValue())) {
+                label.invalidValue(labels.value(), detail);
             }
         }
-        var malformed = new FieldErrors();
-        LabelSelectorValidation.validate(selector(job), "spec.selector", malformed);
-        if (malformed.isEmpty() && !LabelSelector.of(selector(job)).matches(expected)) {
-            errors.invalidValue("spec.selector", selector(job), "`selector` not auto-generated");
-        }
+        Field selector = job.get("spec", "selector");
+        Field malformed = selector.detached();
+        LabelSelectorValidation.validate(malformed);
+        selector.invalidIf(
+                !malformed.hasErrors() && !LabelSelector.of(selector.value()).matches(expected),
+                "`selector` not auto-generated");
+    }
+
+    private static Field labels(Field job) {
+        return job.get("spec", "template", "metadata", "labels");
     }
 
     private static ObjectNode generatedLabels(ObjectNode job) {
@@ -101,13 +104,5 @@ final class JobSelectorRules {
                 .put("job-name", name)
                 .put(UID, uid)
                 .put(NAME, name);
-    }
-
-    private static JsonNode selector(ObjectNode job) {
-        return Json.at(job, "spec", "selector");
-    }
-
-    private static JsonNode labels(ObjectNode job) {
-        return Json.at(job, "spec", "template", "metadata", "labels");
     }
 }

@@ -4,8 +4,6 @@ import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.node.ObjectNode;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,8 +23,7 @@ final class JobStatusValidation {
     private final Field status;
     private final Set<String> conditions = new HashSet<>();
 
-    private JobStatusValidation(ObjectNode object) {
-        Field job = Field.of(object);
+    private JobStatusValidation(Field job) {
         spec = job.get("spec");
         status = job.get("status");
         status.get("conditions").items().stream()
@@ -35,12 +32,14 @@ final class JobStatusValidation {
     }
 
     /** Tolerates the inconsistencies that the stored status already has. */
-    static List<Cause> validate(ObjectNode job, ObjectNode old) {
-        var rules = new JobStatusValidation(job);
-        var before = new JobStatusValidation(old);
+    static void validate(Field job, Field old) {
+        var rules = new JobStatusValidation(job.detached());
+        var before = new JobStatusValidation(old.detached());
         rules.validateTransition(before);
         List<Cause> causes = rules.validateState();
-        return causes.isEmpty() ? causes : ObjectValidation.without(causes, before.validateState());
+        if (!causes.isEmpty()) {
+            job.addAll(ObjectValidation.without(causes, before.validateState()));
+        }
     }
 
     private void validateTransition(JobStatusValidation old) {
@@ -124,7 +123,7 @@ final class JobStatusValidation {
     }
 
     private void rejectConditions(String detail) {
-        status.errors().invalidWithoutValue("status.conditions", detail);
+        status.get("conditions").invalidWithoutValue(detail);
     }
 
     private void validateCompletionTime() {

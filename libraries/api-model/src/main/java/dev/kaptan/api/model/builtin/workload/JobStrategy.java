@@ -2,12 +2,10 @@ package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.builtin.pod.PodWarnings;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,51 +63,37 @@ public final class JobStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode job) {
-        var errors = new FieldErrors();
-        JobSelectorRules.validate(job, errors);
-        JobSpecValidation.validate(job.path("spec"), "spec", errors);
-        validateHostnames(job, errors);
-        return errors.causes();
+    public void validateCreate(Field job) {
+        JobSelectorRules.validate(job);
+        JobSpecValidation.validate(job.get("spec"));
+        validateHostnames(job);
     }
 
     /** Requires the longest Pod hostname of an indexed Job to be a valid DNS label. */
-    private static void validateHostnames(ObjectNode job, FieldErrors errors) {
-        JsonNode spec = job.path("spec");
-        long completions = spec.path("completions").asLong(0);
-        if (!spec.path("completionMode").asString("").equals("Indexed") || completions <= 0) {
-            return;
-        }
-        String name = Json.text(job, "metadata", "name");
-        String last = name + "-" + (completions - 1);
-        if (!NameValidation.dnsLabel(last).isEmpty()) {
-            errors.invalid(
-                    "metadata.name",
-                    name,
+    private static void validateHostnames(Field job) {
+        long completions = job.get("spec", "completions").number();
+        if (job.get("spec", "completionMode").is("Indexed") && completions > 0) {
+            Field name = job.get("metadata", "name").or("");
+            String last = name.text() + "-" + (completions - 1);
+            name.invalidIf(
+                    !NameValidation.dnsLabel(last).isEmpty(),
                     "will not able to create pod with invalid DNS label: " + last);
         }
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode job, ObjectNode old) {
-        var errors = new FieldErrors();
-        JobSelectorRules.validateUpdate(job, old, errors);
-        JobSpecValidation.validate(job.path("spec"), "spec", errors);
-        validateHostnames(job, errors);
+    public void validateUpdate(Field job, Field old) {
+        JobSelectorRules.validateUpdate(job, old);
+        JobSpecValidation.validate(job.get("spec"));
+        validateHostnames(job);
         var fixed = new ArrayList<>(IMMUTABLE);
-        if (!scalesByCompletions(job)) {
+        if (!scalesByCompletions(job.object())) {
             fixed.add("completions");
         }
-        if (!SuspendedJobTemplateRules.allowsChange(job, old)) {
+        if (!SuspendedJobTemplateRules.allowsChange(job.object(), old.object())) {
             fixed.add("template");
         }
-        for (String field : fixed) {
-            JsonNode value = Json.at(job, "spec", field);
-            if (!SemanticEquality.isEqual(value, Json.at(old, "spec", field))) {
-                errors.immutable("spec." + field, value.isMissingNode() ? "null" : value);
-            }
-        }
-        return errors.causes();
+        fixed.forEach(field -> job.get("spec", field).requireUnchanged(old.get("spec", field)));
     }
 
     /**
@@ -123,8 +107,8 @@ public final class JobStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public List<Cause> validateStatusUpdate(ObjectNode job, ObjectNode old) {
-        return JobStatusValidation.validate(job, old);
+    public void validateStatusUpdate(Field job, Field old) {
+        JobStatusValidation.validate(job, old);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.selector.LabelSelector;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,19 +36,14 @@ public final class ReplicationControllerStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void validateSelector(JsonNode spec, FieldErrors errors) {
-        JsonNode selector = spec.path("selector");
-        if (selector.isEmpty()) {
-            errors.required("spec.selector");
-            return;
-        }
-        JsonNode labels = Json.at(spec, "template", "metadata", "labels");
-        if (!LabelSelector.ofLabels(selector).matches(labels)) {
-            errors.invalidValue(
-                    "spec.template.metadata.labels",
-                    labels,
-                    "`selector` does not match template `labels`");
-        }
+    void validateSelector(Field spec) {
+        Field selector = spec.get("selector");
+        selector.require();
+        Field labels = spec.get("template", "metadata", "labels");
+        labels.invalidIf(
+                !selector.isEmpty()
+                        && !LabelSelector.ofLabels(selector.value()).matches(labels.value()),
+                "`selector` does not match template `labels`");
     }
 
     @Override

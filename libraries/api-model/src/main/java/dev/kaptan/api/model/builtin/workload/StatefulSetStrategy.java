@@ -6,7 +6,6 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
@@ -69,32 +68,17 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void validateKindFields(ObjectNode set, FieldErrors errors) {
-        JsonNode spec = set.path("spec");
-
-        String service = spec.path("serviceName").asString("");
-        if (!service.isEmpty()) {
-            errors.invalid("spec.serviceName", service, NameValidation.dnsLabel(service));
+    void validateKindFields(Field spec) {
+        spec.get("serviceName").checkIfNotEmpty(NameValidation::dnsLabel);
+        for (Field claim : spec.get("volumeClaimTemplates").items()) {
+            PersistentVolumeClaimValidation.validateSpec(claim.get("spec"));
         }
-        List<ObjectNode> claims = Json.objectsAt(spec, "volumeClaimTemplates");
-        for (int i = 0; i < claims.size(); i++) {
-            PersistentVolumeClaimValidation.validateSpec(
-                    claims.get(i).path("spec"),
-                    "spec.volumeClaimTemplates[" + i + "].spec",
-                    errors);
-        }
-        errors.requireNonNegative(
-                "spec.ordinals.start", spec.path("ordinals").path("start").asLong(0));
-        JsonNode strategy = spec.path("updateStrategy");
-        JsonNode rolling = strategy.path("rollingUpdate");
-        if (strategy.path("type").asString("").equals("OnDelete") && rolling.isObject()) {
-            errors.invalidValue(
-                    "spec.updateStrategy.rollingUpdate",
-                    rolling,
-                    "only allowed for updateStrategy 'RollingUpdate'");
-        }
-        errors.requireNonNegative(
-                "spec.updateStrategy.rollingUpdate.partition", rolling.path("partition").asLong(0));
+        spec.get("ordinals", "start").requireNonNegative();
+        Field rolling = spec.get("updateStrategy", "rollingUpdate");
+        rolling.invalidIf(
+                spec.get("updateStrategy", "type").is("OnDelete") && rolling.isSet(),
+                "only allowed for updateStrategy 'RollingUpdate'");
+        rolling.get("partition").requireNonNegative();
     }
 
     @Override
@@ -102,8 +86,7 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
         var warnings = new ArrayList<String>();
         for (Field claim : Field.of(spec).reportedAt("spec").get("volumeClaimTemplates").items()) {
             warnings.addAll(
-                    PersistentVolumeClaimValidation.warnings(
-                            claim.get("spec").reportedAt(claim.path())));
+                    PersistentVolumeClaimValidation.warnings(claim.get("spec").reportedAt(claim)));
         }
         if (spec.path("revisionHistoryLimit").asLong(0) < 0) {
             warnings.add(
@@ -146,15 +129,15 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    void validateKindUpdate(ObjectNode set, ObjectNode old, FieldErrors errors) {
-        if (!SemanticEquality.isEqual(immutableFields(set), immutableFields(old))) {
-            errors.forbidden(
-                    "spec",
-                    "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
+    void validateKindUpdate(Field set, Field old) {
+        set.get("spec")
+                .forbiddenIf(
+                        !SemanticEquality.isEqual(
+                                immutableFields(set.object()), immutableFields(old.object())),
+                        "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
                             + " 'template', 'updateStrategy', 'revisionHistoryLimit',"
                             + " 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are"
                             + " forbidden");
-        }
     }
 
     private static JsonNode immutableFields(ObjectNode set) {

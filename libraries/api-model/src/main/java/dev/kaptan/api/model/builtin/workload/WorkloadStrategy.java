@@ -3,11 +3,7 @@ package dev.kaptan.api.model.builtin.workload;
 import dev.kaptan.api.model.builtin.pod.PodDefaults;
 import dev.kaptan.api.model.builtin.pod.PodTemplateValidation;
 import dev.kaptan.api.model.builtin.pod.PodWarnings;
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
@@ -36,10 +32,10 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     void applyKindDefaults(ObjectNode spec) {}
 
     /** Validates the kind-specific fields. */
-    void validateKindFields(ObjectNode object, FieldErrors errors) {}
+    void validateKindFields(Field spec) {}
 
     /** Validates the kind-specific update rules. The base class checks selector changes. */
-    void validateKindUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {}
+    void validateKindUpdate(Field object, Field old) {}
 
     /** Returns warnings about kind-specific fields. Called on every write. */
     List<String> kindWarnings(JsonNode spec) {
@@ -52,43 +48,33 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     }
 
     /** Validates the selector, which must match the template's labels. */
-    void validateSelector(JsonNode spec, FieldErrors errors) {
-        WorkloadSelectorValidation.validate(spec, errors);
+    void validateSelector(Field spec) {
+        WorkloadSelectorValidation.validate(spec);
     }
 
     @Override
-    public final List<Cause> validateCreate(ObjectNode object) {
-        var errors = new FieldErrors();
-        validate(object, errors);
-        return errors.causes();
-    }
-
-    private void validate(ObjectNode object, FieldErrors errors) {
-        JsonNode spec = object.path("spec");
-        errors.requireNonNegative("spec.replicas", spec.path("replicas").asLong(0));
-        validateSelector(spec, errors);
-        validateKindFields(object, errors);
-        errors.requireNonNegative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
-        if (spec.path("template").isMissingNode()) {
-            errors.required("spec.template");
-        } else {
+    public final void validateCreate(Field object) {
+        Field spec = object.get("spec");
+        spec.get("replicas").requireNonNegative();
+        validateSelector(spec);
+        validateKindFields(spec);
+        spec.get("minReadySeconds").requireNonNegative();
+        Field template = spec.get("template");
+        if (template.isSet()) {
             PodTemplateValidation.validateLongRunning(
-                    effectiveTemplate(spec), "spec.template", errors);
+                    template.with(effectiveTemplate(spec.value())));
+        } else {
+            template.required("");
         }
     }
 
     @Override
-    public final List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        var errors = new FieldErrors();
-        validate(object, errors);
+    public final void validateUpdate(Field object, Field old) {
+        validateCreate(object);
         if (isSelectorImmutable()) {
-            JsonNode selector = Json.at(object, "spec", "selector");
-            if (!SemanticEquality.isEqual(selector, Json.at(old, "spec", "selector"))) {
-                errors.immutable("spec.selector", selector);
-            }
+            object.get("spec", "selector").requireUnchanged(old.get("spec", "selector"));
         }
-        validateKindUpdate(object, old, errors);
-        return errors.causes();
+        validateKindUpdate(object, old);
     }
 
     /** Returns the warnings for a write. Template warnings are skipped if the spec is unchanged. */
@@ -112,9 +98,8 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public final List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
-        Field status = Field.of(object).get("status");
-        ReplicaStatusValidation.validate(status, Field.of(old).get("status"));
-        return status.causes();
+    public final void validateStatusUpdate(Field object, Field old) {
+        Field status = object.get("status");
+        ReplicaStatusValidation.validate(status, old.get("status"));
     }
 }

@@ -6,22 +6,17 @@ import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.schema.FieldTypeChecker;
 import dev.kaptan.api.model.schema.TypeMismatchException;
 import dev.kaptan.api.model.schema.UnknownFieldPruner;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 
 /** Prunes and validates embedded resources ({@code x-kubernetes-embedded-resource}). */
 public final class EmbeddedResourceValidation {
 
     private static final List<String> RESOURCE_FIELDS = List.of("apiVersion", "kind", "metadata");
-
-    private final FieldErrors fieldErrors = new FieldErrors();
 
     private EmbeddedResourceValidation() {}
 
@@ -45,97 +40,56 @@ public final class EmbeddedResourceValidation {
      * Validates the {@code apiVersion}, {@code kind} and {@code metadata} of the resources embedded
      * in {@code value}.
      */
-    public static List<Cause> validate(StructuralSchema schema, JsonNode value, String field) {
-        var rules = new EmbeddedResourceValidation();
-        rules.validateValue(schema, value, new KeyedFieldPath(field));
-        return rules.fieldErrors.causes();
+    public static void validate(StructuralSchema schema, Field value) {
+        if (schema.embeddedResource() && value.isObject()) {
+            validateResource(value);
+        }
+        schema.forEachContainer(value, EmbeddedResourceValidation::validate);
     }
 
-    private void validateValue(StructuralSchema schema, JsonNode value, KeyedFieldPath path) {
-        if (value instanceof ObjectNode object) {
-            if (schema.embeddedResource()) {
-                validateResource(object, path);
-            }
-            for (Map.Entry<String, JsonNode> entry : object.properties()) {
-                StructuralSchema field = schema.field(entry.getKey());
-                if (field != null && entry.getValue().isContainer()) {
-                    validateValue(field, entry.getValue(), path.of(schema, entry.getKey()));
-                }
-            }
-        } else if (value.isArray() && schema.items() != null) {
-            for (int i = 0; i < value.size(); i++) {
-                if (value.get(i).isContainer()) {
-                    validateValue(schema.items(), value.get(i), path.element(i));
-                }
-            }
+    private static void validateResource(Field object) {
+        Field version = object.get("apiVersion");
+        if (requireString(version)) {
+            version.invalidIf(
+                    version.text().indexOf('/') != version.text().lastIndexOf('/'),
+                    "unexpected GroupVersion string: " + version.text());
+        }
+        if (requireString(object.get("kind"))) {
+            object.get("kind").check(NameValidation::kind);
+        }
+        if (object.value().has("metadata")) {
+            validateMetadata(object);
         }
     }
 
-    private void validateResource(ObjectNode object, KeyedFieldPath path) {
-        validateApiVersion(object.path("apiVersion"), path.field("apiVersion").text());
-        validateKind(object.path("kind"), path.field("kind").text());
-        if (object.has("metadata")) {
-            validateMetadata(object.get("metadata"), path);
-        }
-    }
-
-    private void validateApiVersion(JsonNode value, String field) {
-        if (requireString(value, field)
-                && value.asString().chars().filter(c -> c == '/').count() > 1) {
-            fieldErrors.invalid(
-                    field, value.asString(), "unexpected GroupVersion string: " + value.asString());
-        }
-    }
-
-    private void validateKind(JsonNode value, String field) {
-        if (requireString(value, field)) {
-            List<String> wrong =
-                    NameValidation.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
-            if (!wrong.isEmpty()) {
-                fieldErrors.invalid(
-                        field,
-                        value.asString(),
-                        "may have mixed case, but should otherwise match: "
-                                + String.join(",", wrong));
-            }
-        }
-    }
-
-    private boolean requireString(JsonNode value, String field) {
-        if (value.isMissingNode()) {
-            fieldErrors.required(field, "");
-        } else if (!value.isString()) {
-            fieldErrors.invalidValue(field, ErrorValueFormatter.format(value), "must be a string");
-        } else if (value.asString().isEmpty()) {
-            fieldErrors.invalid(field, "", "must not be empty");
+    private static boolean requireString(Field field) {
+        if (field.value().isMissingNode()) {
+            field.required("");
+        } else if (!field.value().isString()) {
+            field.invalidValue(ErrorValueFormatter.format(field.value()), "must be a string");
+        } else if (field.isEmpty()) {
+            field.invalid("must not be empty");
         } else {
             return true;
         }
         return false;
     }
 
-    private void validateMetadata(JsonNode metadata, KeyedFieldPath path) {
-        ObjectNode resource = Json.object();
-        resource.set("metadata", metadata.deepCopy());
+    private static void validateMetadata(Field object) {
+        Field metadata = object.get("metadata");
+        ObjectNode resource = Json.object().set("metadata", metadata.value().deepCopy());
         try {
             FieldTypeChecker.check(resource, ObjectMetaSchema.RESOURCE);
         } catch (TypeMismatchException e) {
-            fieldErrors.invalidValue(
-                    path.field("metadata").text(),
-                    ErrorValueFormatter.format(metadata),
-                    String.valueOf(e.getMessage()));
+            metadata.invalidValue(
+                    ErrorValueFormatter.format(metadata.value()), String.valueOf(e.getMessage()));
             return;
         }
         ObjectNode checked = Json.ensureObject(resource, "metadata");
         if (checked.path("name").asString("").isEmpty()) {
             checked.put("name", "unnamed");
         }
-        var errors = new FieldErrors();
         ObjectMetaValidation.validateCreate(
-                resource, checked.has("namespace"), NameValidation::pathSegment, errors);
-        for (Cause cause : errors.causes()) {
-            String field = path.field(cause.field()).text();
-            fieldErrors.addAll(List.of(new Cause(cause.reason(), cause.message(), field)));
-        }
+                object.with(resource), checked.has("namespace"), NameValidation::pathSegment);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom.value;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.GoStrings;
 
 import tools.jackson.databind.JsonNode;
@@ -10,16 +10,17 @@ import java.util.List;
 /**
  * Reports schema validation errors at one field path, with upstream's messages.
  *
- * @param prefix the path at which validation started; empty for a whole object
+ * @param root where validation started; its path is empty for a whole object
  */
-record FieldErrorReporter(FieldErrors fieldErrors, String prefix, FieldPath path) {
+record FieldErrorReporter(Field root, FieldPath path) {
 
-    private String field() {
+    private Field field() {
         String own = path.toString();
-        if (prefix.isEmpty() || own.isEmpty()) {
-            return prefix.isEmpty() && own.isEmpty() ? FieldErrors.NO_FIELD : prefix + own;
-        }
-        return prefix + "." + own;
+        return own.isEmpty() ? start() : root.get(own);
+    }
+
+    private Field start() {
+        return root.path().isEmpty() ? root.reportedAt(Field.NO_FIELD) : root;
     }
 
     private String message(String text) {
@@ -31,39 +32,39 @@ record FieldErrorReporter(FieldErrors fieldErrors, String prefix, FieldPath path
     }
 
     void invalidWithMessage(String formatted, String sentence) {
-        fieldErrors.invalidValue(field(), formatted, sentence);
+        field().invalidValue(formatted, sentence);
     }
 
     void wrongType(String expected, String found) {
         String text = "must be of type " + expected + ": " + GoStrings.quote(found);
-        fieldErrors.wrongType(field(), found, message(text));
+        field().wrongType(found, message(text));
     }
 
     /** Adds an error that upstream reports at the validation root instead of at this path. */
     void composite(String text) {
-        fieldErrors.invalid(prefix.isEmpty() ? FieldErrors.NO_FIELD : prefix, "", text);
+        start().invalid("", text);
     }
 
     void notSupported(JsonNode value, List<JsonNode> supported) {
-        fieldErrors.notSupportedValue(
-                field(),
-                ErrorValueFormatter.format(value),
-                supported.stream()
-                        .map(each ->
-                                each.isString() ? each.asString() : ErrorValueFormatter.json(each))
-                        .toList());
+        field().notSupported(
+                        ErrorValueFormatter.format(value),
+                        supported.stream()
+                                .map(each ->
+                                        each.isString()
+                                                ? each.asString()
+                                                : ErrorValueFormatter.json(each))
+                                .toList());
     }
 
     void required(String name) {
-        fieldErrors.required(
-                new FieldErrorReporter(fieldErrors, prefix, path.field(name)).field(), "");
+        new FieldErrorReporter(root, path.field(name)).field().required("");
     }
 
     void tooLong(long max) {
-        fieldErrors.tooLong(field(), max);
+        field().tooLong(max);
     }
 
     void tooMany(long found, long max) {
-        fieldErrors.tooMany(field(), found, max);
+        field().tooMany(found, max);
     }
 }

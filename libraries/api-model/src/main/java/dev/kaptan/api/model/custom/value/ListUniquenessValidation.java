@@ -1,8 +1,7 @@
 package dev.kaptan.api.model.custom.value;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,65 +17,43 @@ import java.util.Map;
  */
 public final class ListUniquenessValidation {
 
-    private final FieldErrors fieldErrors = new FieldErrors();
-
     private ListUniquenessValidation() {}
 
     /** Reports each duplicate in {@code value} at its second occurrence. */
-    public static List<Cause> validate(StructuralSchema schema, JsonNode value, String field) {
-        var rules = new ListUniquenessValidation();
-        rules.validateValue(schema, value, new KeyedFieldPath(field));
-        return rules.fieldErrors.causes();
-    }
-
-    private void validateValue(StructuralSchema schema, JsonNode value, KeyedFieldPath path) {
-        if (value.isObject()) {
-            for (Map.Entry<String, JsonNode> entry : value.properties()) {
-                StructuralSchema field = schema.field(entry.getKey());
-                if (field != null && entry.getValue().isContainer()) {
-                    validateValue(field, entry.getValue(), path.of(schema, entry.getKey()));
-                }
-            }
-        } else if (value.isArray()) {
-            validateList(schema, value, path);
-        }
-    }
-
-    private void validateList(StructuralSchema schema, JsonNode list, KeyedFieldPath path) {
-        switch (schema.listType()) {
-            case "set" -> requireUnique(list.valueStream().toList(), path);
-            case "map" -> validateMapList(schema, list, path);
-            default -> {}
-        }
-        StructuralSchema items = schema.items();
-        if (items != null) {
-            for (int i = 0; i < list.size(); i++) {
-                if (list.get(i).isContainer()) {
-                    validateValue(items, list.get(i), path.element(i));
-                }
+    public static void validate(StructuralSchema schema, Field value) {
+        if (value.value().isArray()) {
+            switch (schema.listType()) {
+                case "set" -> requireUnique(value.value().valueStream().toList(), value);
+                case "map" -> validateMapList(schema, value);
+                default -> {}
             }
         }
+        schema.forEachContainer(value, ListUniquenessValidation::validate);
     }
 
-    private void validateMapList(StructuralSchema schema, JsonNode list, KeyedFieldPath path) {
-        for (int i = 0; i < list.size(); i++) {
-            JsonNode element = list.get(i);
-            if (!element.isObject() && !element.isNull()) {
-                fieldErrors.invalidValue(
-                        path.element(i).toString(),
-                        ErrorValueFormatter.format(element),
+    public static boolean hasErrors(StructuralSchema schema, JsonNode value) {
+        Field field = Field.of(value);
+        validate(schema, field);
+        return field.hasErrors();
+    }
+
+    private static void validateMapList(StructuralSchema schema, Field list) {
+        for (Field element : list.items()) {
+            if (element.isSet() && !element.isObject()) {
+                element.invalidValue(
+                        ErrorValueFormatter.format(element.value()),
                         "must be an object for an array of list-type map");
                 return;
             }
         }
         requireUnique(
-                list.valueStream().<JsonNode>map(element -> keys(schema, element)).toList(), path);
+                list.value().valueStream().<JsonNode>map(element -> keys(schema, element)).toList(),
+                list);
     }
 
-    private void requireUnique(List<JsonNode> elements, KeyedFieldPath path) {
+    private static void requireUnique(List<JsonNode> elements, Field list) {
         for (int i : duplicateIndexes(elements)) {
-            fieldErrors.duplicateValue(
-                    path.element(i).toString(), ErrorValueFormatter.format(elements.get(i)));
+            list.item(i).duplicate(ErrorValueFormatter.format(elements.get(i)), "");
         }
     }
 

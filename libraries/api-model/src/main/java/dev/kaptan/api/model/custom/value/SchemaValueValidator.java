@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.custom.value;
 
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.GoStrings;
 
 import org.jspecify.annotations.Nullable;
@@ -19,9 +19,8 @@ import java.util.Map;
  */
 public final class SchemaValueValidator {
 
-    private final FieldErrors fieldErrors = new FieldErrors();
+    private final Field root;
     private final ValidationBudget validationBudget = new ValidationBudget();
-    private final String prefix;
 
     /**
      * Whether a nested value is known to differ from its old value, so that ratcheting need not
@@ -29,8 +28,8 @@ public final class SchemaValueValidator {
      */
     private boolean changed;
 
-    private SchemaValueValidator(String prefix) {
-        this.prefix = prefix;
+    private SchemaValueValidator(Field root) {
+        this.root = root;
     }
 
     /**
@@ -41,16 +40,16 @@ public final class SchemaValueValidator {
      */
     public static List<Cause> validate(
             StructuralSchema schema, JsonNode value, @Nullable JsonNode old, String field) {
-        var check = new SchemaValueValidator(field);
+        var check = new SchemaValueValidator(Field.of(value, field));
         check.validateValue(schema, value, CorrelatedValue.of(schema, value, old), FieldPath.ROOT);
         if (check.validationBudget.isExhausted()) {
             check.location(FieldPath.ROOT).composite(ValidationBudget.EXCEEDED_MESSAGE);
         }
-        return check.fieldErrors.causes();
+        return check.root.causes();
     }
 
     private FieldErrorReporter location(FieldPath path) {
-        return new FieldErrorReporter(fieldErrors, prefix, path);
+        return new FieldErrorReporter(root, path);
     }
 
     /**
@@ -65,13 +64,13 @@ public final class SchemaValueValidator {
         if (!validationBudget.spend(1)) {
             return 0;
         }
-        int before = fieldErrors.size();
+        int before = root.errorCount();
         boolean outer = changed;
         changed = false;
         int checks = validateConstraints(schema, value, old, path);
-        if (fieldErrors.size() > before && old != null) {
+        if (root.errorCount() > before && old != null) {
             if (!changed && old.isUnchanged()) {
-                fieldErrors.truncate(before);
+                root.removeErrorsAfter(before);
             } else {
                 changed = true;
             }
@@ -201,9 +200,9 @@ public final class SchemaValueValidator {
         int checks = anyOf(rules.anyOf(), value, path) + oneOf(rules.oneOf(), value, path);
         int valid = 0;
         for (StructuralSchema each : rules.allOf()) {
-            int before = fieldErrors.size();
+            int before = root.errorCount();
             checks += validateValue(each, value, null, path);
-            valid += fieldErrors.size() == before ? 1 : 0;
+            valid += root.errorCount() == before ? 1 : 0;
         }
         if (valid < rules.allOf().size()) {
             String none = valid == 0 ? ". None validated" : "";
@@ -230,9 +229,9 @@ public final class SchemaValueValidator {
     }
 
     private AlternativeResult attempt(StructuralSchema schema, JsonNode value, FieldPath path) {
-        int before = fieldErrors.size();
+        int before = root.errorCount();
         int checks = validateValue(schema, value, null, path);
-        return new AlternativeResult(fieldErrors.truncate(before), checks);
+        return new AlternativeResult(root.removeErrorsAfter(before), checks);
     }
 
     private int anyOf(List<StructuralSchema> schemas, JsonNode value, FieldPath path) {
@@ -246,7 +245,7 @@ public final class SchemaValueValidator {
         }
         if (!schemas.isEmpty()) {
             composite(path, "must validate at least one schema (anyOf)");
-            fieldErrors.addAll(best.errors());
+            root.addAll(best.errors());
         }
         return Math.max(0, best.checks());
     }
@@ -267,7 +266,7 @@ public final class SchemaValueValidator {
                     valid == 0 ? "Found none valid" : "Found " + valid + " valid alternatives";
             composite(path, "must validate one and only one schema (oneOf). " + found);
             if (valid == 0) {
-                fieldErrors.addAll(best.errors());
+                root.addAll(best.errors());
             }
         }
         return Math.max(0, best.checks());

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.custom.value;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * A compiled structural schema or subschema, with its patterns and bounds parsed.
@@ -117,5 +119,28 @@ public record StructuralSchema(
                 listType,
                 listMapKeys,
                 rules);
+    }
+
+    /**
+     * Visits the objects and lists directly in a value that this schema describes. A property that
+     * the schema does not declare has the path of a map key.
+     */
+    void forEachContainer(Field value, BiConsumer<StructuralSchema, Field> visitor) {
+        for (Map.Entry<String, JsonNode> entry : value.value().properties()) {
+            String name = entry.getKey();
+            StructuralSchema field = field(name);
+            if (field != null && entry.getValue().isContainer()) {
+                visitor.accept(
+                        field, properties().containsKey(name) ? value.get(name) : value.key(name));
+            }
+        }
+        StructuralSchema items = items();
+        if (items != null && value.value().isArray()) {
+            for (int i = 0; i < value.size(); i++) {
+                if (value.value().get(i).isContainer()) {
+                    visitor.accept(items, value.item(i));
+                }
+            }
+        }
     }
 }
