@@ -121,6 +121,7 @@ public final class SharedInformers implements AutoCloseable {
                                 ? new Reflector<>(own, informer.sink(), BACKOFF, optional)
                                 : shared);
         if (started) {
+            running.essential = !optional;
             running.start();
         }
         return running;
@@ -152,12 +153,21 @@ public final class SharedInformers implements AutoCloseable {
         return true;
     }
 
-    /** Returns the API paths of the resources whose informers have not synced yet. */
+    /**
+     * Returns the API paths of the resources whose informers have not synced yet. It omits optional
+     * informers that were added after the start, such as a plugin's, because the component works
+     * without them.
+     */
     public List<String> unsynced() {
-        return informers().stream()
-                .filter(informer -> !informer.synced())
-                .map(informer -> informer.resource().path())
-                .toList();
+        lock.lock();
+        try {
+            return all.values().stream()
+                    .filter(running -> running.essential && !running.informer.synced())
+                    .map(running -> running.informer.resource().path())
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -226,6 +236,7 @@ public final class SharedInformers implements AutoCloseable {
         private final InformerFeed feed;
         private final Thread thread;
         private long users;
+        private boolean essential = true;
 
         RunningInformer(Informer<T> informer, InformerFeed feed) {
             this.informer = informer;

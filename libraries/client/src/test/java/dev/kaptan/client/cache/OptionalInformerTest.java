@@ -1,5 +1,7 @@
 package dev.kaptan.client.cache;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.client.connect.Credentials;
@@ -8,6 +10,7 @@ import dev.kaptan.service.inprocess.InProcessRequest;
 import dev.kaptan.service.inprocess.InProcessResponse;
 import dev.kaptan.testing.Polling;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.http.Interceptor;
 
@@ -35,6 +38,18 @@ class OptionalInformerTest {
             informers.ofOptional(Secret.class);
             informers.start();
             Polling.await("the second list", Duration.ofSeconds(45)).until(() -> lists.get() > 1);
+        }
+    }
+
+    @Test
+    void anOptionalInformerThatIsAddedLaterDoesNotMakeTheComponentUnready() {
+        var unreachable = new Credentials.Explicit("http://127.0.0.1:1", null, null, null, null);
+        try (var client = KubernetesClientFactory.open(unreachable, "test");
+                var informers = new SharedInformers(client, SkippedObjectListener.toLog())) {
+            informers.ofOptional(Secret.class);
+            informers.start();
+            informers.ofOptional(ConfigMap.class);
+            assertThat(informers.unsynced()).containsExactly("/api/v1/secrets");
         }
     }
 

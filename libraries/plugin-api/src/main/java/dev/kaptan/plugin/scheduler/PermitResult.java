@@ -1,6 +1,7 @@
 package dev.kaptan.plugin.scheduler;
 
 import java.time.Duration;
+import java.util.Objects;
 
 /** The result of a {@link PermitPlugin}. */
 public sealed interface PermitResult {
@@ -24,5 +25,10 @@ public sealed interface PermitResult {
      *
      * @param timeout when the Pod is rejected; at most 15 minutes count, as upstream
      */
-    record Wait(Duration timeout) implements PermitResult {}
+    record Wait(Duration timeout) implements PermitResult {
+        /** Rejects a null timeout. */
+        public Wait {
+            Objects.requireNonNull(timeout, "timeout");
+        }
+    }
 }
