@@ -10,6 +10,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 class ControllerPropertiesTest {
     private static ControllerProperties bind(Map<String, String> properties) {
@@ -35,7 +36,7 @@ class ControllerPropertiesTest {
                                 50,
                                 12500,
                                 true,
-                                null));
+                                Set.of()));
     }
 
     @Test
@@ -62,7 +63,7 @@ class ControllerPropertiesTest {
                                 50,
                                 1,
                                 true,
-                                null))
+                                Set.of()))
                 .hasMessageContaining("kaptan.controller.root-ca: /nowhere/ca.crt cannot be read");
     }
 }
