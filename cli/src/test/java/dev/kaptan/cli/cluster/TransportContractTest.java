@@ -33,6 +33,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** What components rely on, over HTTPS and in-process, against one gateway. */
@@ -69,16 +72,7 @@ class TransportContractTest {
     @BeforeAll
     static void start() throws IOException {
         var options = FreePorts.options(directory, 1, new NodeEngine.Docker("unused"));
-        pki = new ClusterPki(directory, Clock.systemUTC());
-        pki.ensure(
-                new CertificateSubjects(
-                        options.server(),
-                        options.server(),
-                        List.of(ClusterOptions.LOOPBACK),
-                        ServiceNetwork.DEFAULT.apiIp(),
-                        List.of(
-                                new CertificateSubjects.Node(
-                                        "node-1", List.of(ClusterOptions.LOOPBACK)))));
+        pki = newPki(options);
         Files.writeString(
                 new DataDirectoryLayout(directory).auditPolicy(),
                 "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
@@ -93,9 +87,62 @@ class TransportContractTest {
         }
     }
 
+    static ClusterPki newPki(ClusterOptions options) throws IOException {
+        var created = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
+        created.ensure(
+                new CertificateSubjects(
+                        options.server(),
+                        options.server(),
+                        List.of(ClusterOptions.LOOPBACK),
+                        ServiceNetwork.DEFAULT.apiIp(),
+                        List.of(
+                                new CertificateSubjects.Node(
+                                        "node-1", List.of(ClusterOptions.LOOPBACK)))));
+        return created;
+    }
+
     @AfterAll
     static void stop() {
         gateway.close();
+    }
+
+    @Nested
+    class HandlerChainOverHttps extends HandlerChainContract.OverHttp {
+
+        @Override
+        KubernetesClient connect() {
+            return open(Transport.HTTPS, "kubeconfig");
+        }
+    }
+
+    @Nested
+    class HandlerChainInProcess extends HandlerChainContract {
+
+        @Override
+        KubernetesClient connect() {
+            return open(Transport.IN_PROCESS, "kubeconfig");
+        }
+    }
+
+    /**
+     * An in-process caller serves its own request, so the server must enforce the caller's timeout.
+     */
+    @Test
+    void anInProcessCallerIsReleasedAtItsTimeout() {
+        try (var admin = open(Transport.IN_PROCESS, "kubeconfig")) {
+            var http = admin.getHttpClient();
+            var slow =
+                    http.newHttpRequestBuilder()
+                            .uri(
+                                    admin.getMasterUrl()
+                                            + "api/v1/pods?resourceVersion=999999999&resourceVersionMatch=NotOlderThan")
+                            .timeout(50, TimeUnit.MILLISECONDS)
+                            .build();
+
+            assertThat(http.sendAsync(slow, String.class).join().body())
+                    .contains("allotted timeout");
+            assertThat(Thread.interrupted()).isFalse();
+        }
     }
 
     private static KubernetesClient open(Transport transport, String kubeconfig) {

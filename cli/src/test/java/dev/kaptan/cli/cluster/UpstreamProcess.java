@@ -21,7 +21,7 @@ final class UpstreamProcess implements AutoCloseable {
         return Files.isExecutable(binary("kube-apiserver"));
     }
 
-    private static Path binary(String name) {
+    static Path binary(String name) {
         var folder =
                 Optional.ofNullable(System.getenv("KAPTAN_KUBERNETES"))
                         .orElse("/usr/local/lib/kaptan-test/kubernetes");

@@ -32,16 +32,22 @@ final class PriorKnowledgeHttp2Factory extends AbstractConnectionFactory
             EndPoint client,
             MetaData.Request request,
             HttpFields.Mutable response) {
-        return request.getMethod().equals("PRI") ? newConnection(connector, client) : null;
+        return request.getMethod().equals("PRI")
+                ? http2().upgradeConnection(connector, client, request, response)
+                : null;
+    }
+
+    @Override
+    public Connection newConnection(Connector connector, EndPoint client) {
+        return http2().newConnection(connector, client);
     }
 
     /** Loads HTTP/2 for its first client. */
-    @Override
-    public synchronized Connection newConnection(Connector connector, EndPoint client) {
+    private synchronized HTTP2CServerConnectionFactory http2() {
         if (http2 == null) {
             http2 = new HTTP2CServerConnectionFactory(http);
             addManaged(http2);
         }
-        return http2.newConnection(connector, client);
+        return http2;
     }
 }

@@ -83,7 +83,7 @@ public final class DocumentResponseWriter {
         if (!document.contentType().startsWith("application/json")) {
             return false;
         }
-        var requested = exchange.context().query().first("pretty");
+        var requested = exchange.parsedQuery().first("pretty");
         if (!requested.isEmpty()) {
             return List.of("1", "t", "true").contains(requested.toLowerCase(Locale.ROOT));
         }

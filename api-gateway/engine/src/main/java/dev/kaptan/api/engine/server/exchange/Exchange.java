@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.server.exchange;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,11 @@ public abstract class Exchange {
             context = RequestContext.parse(method, rawPath, rawQuery);
         }
         return context;
+    }
+
+    /** Returns no parameters if the request line is malformed or has not been parsed. */
+    final QueryParameters parsedQuery() {
+        return context == null ? QueryParameters.NONE : context.query();
     }
 
     /** Returns the {@link System#nanoTime} at which the request arrived. */

@@ -2,12 +2,10 @@ package dev.kaptan.api.engine.server.exchange;
 
 import dev.kaptan.api.engine.endpoints.output.OutputFormat;
 import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.util.List;
 
 /** Writes a failure as a Status response. All error responses go through this class. */
 public final class StatusWriter {
@@ -19,11 +17,6 @@ public final class StatusWriter {
         var accept = exchange.header("Accept");
         var format = OutputFormat.ofStatus(accept == null ? "" : accept);
         var tree = failure.status().toJson();
-        var document = ResponseEncoder.tree(failure.code(), tree, format, List.of());
-        exchange.setStatus(document.code());
-        exchange.setContentType(document.contentType());
-        failure.warnings()
-                .forEach(text -> exchange.addHeader("Warning", ApiResponse.warningHeader(text)));
         var details = failure.status().details();
         if (details != null && details.retryAfterSeconds() > 0) {
             exchange.setHeader("Retry-After", String.valueOf(details.retryAfterSeconds()));
@@ -31,9 +24,7 @@ public final class StatusWriter {
         if (failure.code() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             exchange.setHeader("WWW-Authenticate", "Bearer");
         }
-        exchange.setContentLength(document.content().length());
-        if (!exchange.method().equals("HEAD")) {
-            document.content().writeTo(exchange.out());
-        }
+        DocumentResponseWriter.write(
+                ResponseEncoder.tree(failure.code(), tree, format, failure.warnings()), exchange);
     }
 }

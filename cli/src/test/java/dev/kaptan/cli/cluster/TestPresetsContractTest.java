@@ -1,0 +1,75 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.cli.envtest.EnvtestApiServer;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.junit.internal.ClusterBackend;
+import dev.kaptan.testcluster.JunitClusterProvider;
+import dev.kaptan.testcluster.TestCluster;
+import dev.kaptan.testcluster.gateway.Caller;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.junit.jupiter.api.Nested;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Runs the handler chain's contract on the clusters for tests. {@link TransportContractTest} runs
+ * it on {@code kaptan up}.
+ */
+class TestPresetsContractTest {
+
+    @Nested
+    class Envtest extends KubeApiServerProgram {
+
+        @Override
+        List<String> command(FreePorts ports) {
+            return List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:TieredStopAtLevel=1",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    EnvtestApiServer.class.getName());
+        }
+    }
+
+    @Nested
+    class JunitOverHttp extends HandlerChainContract.OverHttp {
+
+        private ClusterBackend cluster;
+
+        @Override
+        KubernetesClient connect() {
+            cluster = new JunitClusterProvider().start(0, true, Set.of(), "");
+            return KubernetesClientFactory.open(
+                    new Credentials.Explicit(cluster.url("contract", null), null, null, null, null),
+                    "contract");
+        }
+
+        @Override
+        void disconnect() {
+            cluster.close();
+        }
+    }
+
+    @Nested
+    class JunitInProcess extends HandlerChainContract {
+
+        private TestCluster cluster;
+
+        @Override
+        KubernetesClient connect() {
+            cluster = new TestCluster(clock -> InMemoryServerSettings.of(clock, 6443, true));
+            return cluster.client(Caller.administrator("contract", Caller.Role.CLIENT));
+        }
+
+        @Override
+        void disconnect() {
+            cluster.close();
+        }
+    }
+}
