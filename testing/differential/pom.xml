@@ -34,6 +34,11 @@
       <artifactId>kaptan-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- kaptan-junit-runtime has no HTTP client for fabric8. -->
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -52,6 +52,19 @@ final class TestGateway implements AutoCloseable {
                 more);
     }
 
+    /** Starts a gateway with the real engine and a bean of an application. */
+    static <T> TestGateway withBean(Path folder, Class<T> type, T bean) throws IOException {
+        return new TestGateway(
+                folder,
+                ApiServer::start,
+                beans -> {
+                    beans.registerBean(
+                            KeyValueStore.class,
+                            () -> new InMemoryKeyValueStore(Clock.systemUTC()));
+                    beans.registerBean(type, () -> bean);
+                });
+    }
+
     /** Starts one of several gateways on a shared store, which the test must close. */
     static TestGateway on(KeyValueStore store, Path folder, String... more) throws IOException {
         return new TestGateway(
