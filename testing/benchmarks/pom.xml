@@ -41,6 +41,18 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-node-agent</artifactId>
     </dependency>
+    <!-- The in-process benchmark loads it from the build that it measures. -->
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-gateway</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Compared with fabric8's mock server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -11,6 +11,8 @@ import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
+import dev.kaptan.benchmarks.servers.FirstUseBenchmark;
+import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
@@ -46,6 +48,7 @@ import picocli.CommandLine.ScopeType;
             SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,
             EnvtestStartupBenchmark.class,
+            InProcessRequestBenchmark.class,
             ServiceDnsBenchmark.class,
             IngressProxyBenchmark.class
         })
