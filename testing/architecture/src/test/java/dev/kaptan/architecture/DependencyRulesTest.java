@@ -51,6 +51,7 @@ class DependencyRulesTest {
         "dev.kaptan.api.model..",
         "dev.kaptan.cel..",
         "dev.kaptan.api.engine..",
+        "dev.kaptan.api.http..",
         "dev.kaptan.helpers..",
         "dev.kaptan.service..",
         "dev.kaptan.client..",
@@ -98,11 +99,26 @@ class DependencyRulesTest {
                         resideInAnyPackage(
                                 "dev.kaptan.api.model..",
                                 "dev.kaptan.api.engine..",
+                                "dev.kaptan.api.http..",
                                 "dev.kaptan.cel..",
                                 "dev.kaptan.runtime.."))
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.springframework.."))
                 .because("they must start inside a user's test in a fraction of a second")
+                .check(kaptan);
+    }
+
+    @Test
+    void theEngineKnowsNoHttpServer() {
+        noClasses()
+                .that(resideInAPackage("dev.kaptan.api.engine.."))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(
+                                "org.eclipse.jetty..",
+                                "jakarta.servlet..",
+                                "com.sun.net.httpserver.."))
+                .because("every transport passes the same handler chain")
                 .check(kaptan);
     }
 
@@ -311,7 +327,6 @@ class DependencyRulesTest {
         slices().matching("dev.kaptan.api.engine.(*)..")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("..endpoints.loopback"), resideInAPackage(".."))
                 .because("the engine is read from storage upwards, one layer at a time")
                 .check(kaptan);
     }
