@@ -11,15 +11,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.http.CloseAllOnStopConnector;
 import dev.kaptan.service.http.UnboundConnector;
 
 import org.eclipse.jetty.server.ServerConnector;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,15 +63,7 @@ class DependencyRulesTest {
     private static final List<String> SERVICES =
             List.of("state", "gateway", "scheduler", "controller", "agent");
 
-    private static JavaClasses kaptan;
-
-    @BeforeAll
-    static void readClasses() {
-        kaptan =
-                new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackages("dev.kaptan");
-    }
+    private final JavaClasses kaptan = MainClasses.ALL;
 
     @ParameterizedTest
     @ValueSource(strings = {"state", "gateway", "scheduler", "controller", "agent"})

@@ -6,8 +6,6 @@ import static java.util.Map.entry;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 
 import org.junit.jupiter.api.Test;
 
@@ -75,14 +73,11 @@ class DurableFilesRuleTest {
     @Test
     void onlyExemptClassesWriteFilesThemselves() {
         Set<String> writers =
-                new ClassFileImporter()
-                                .withImportOption(new ImportOption.DoNotIncludeTests())
-                                .importPackages("dev.kaptan")
-                                .stream()
-                                .filter(type -> !OUT_OF_SCOPE.matcher(type.getName()).matches())
-                                .filter(DurableFilesRuleTest::writesFiles)
-                                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
-                                .collect(Collectors.toCollection(TreeSet::new));
+                MainClasses.ALL.stream()
+                        .filter(type -> !OUT_OF_SCOPE.matcher(type.getName()).matches())
+                        .filter(DurableFilesRuleTest::writesFiles)
+                        .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+                        .collect(Collectors.toCollection(TreeSet::new));
 
         assertThat(writers)
                 .as("use DurableFiles, or add an exemption with its reason")

@@ -9,7 +9,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,7 +19,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,14 +39,11 @@ class BackendProtocolTest {
     private final Queue<RawConnection.Message> received = new ConcurrentLinkedQueue<>();
 
     @BeforeAll
-    static void createCertificates(@TempDir Path directory) throws Exception {
+    static void createCertificates() throws Exception {
         certificate =
                 TestCertificates.create(
-                        directory,
-                        "pod",
-                        "EC",
-                        "dns:pod.example,dns:*.pods.example,uri:spiffe://a/b");
-        other = TestCertificates.create(directory, "other", "EC", "dns:pod.example");
+                        "pod", "EC", "dns:pod.example,dns:*.pods.example,uri:spiffe://a/b");
+        other = TestCertificates.create("other", "EC", "dns:pod.example");
     }
 
     private void chain(BackendProtocol protocol) {

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,7 +39,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
@@ -238,10 +236,8 @@ class ProxyGrpcTest {
     }
 
     @Test
-    void bothHopsCanUseTls(@TempDir Path directory) throws Exception {
-        var keys =
-                TestCertificates.always(
-                        TestCertificates.create(directory, "grpc", "EC", "ip:127.0.0.1"));
+    void bothHopsCanUseTls() throws Exception {
+        var keys = TestCertificates.always(TestCertificates.create("grpc", "EC", "ip:127.0.0.1"));
         proxy.forwardTo(
                 serve(TlsServerCredentials.newBuilder().keyManager(keys).build()).getPort(),
                 BackendProtocol.H2);

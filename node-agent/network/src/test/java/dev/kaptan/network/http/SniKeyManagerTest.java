@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
@@ -41,12 +39,9 @@ class SniKeyManagerTest {
     }
 
     @Test
-    void eachHostGetsItsCertificate(@TempDir Path directory) throws Exception {
-        identities.put(
-                "one.example", TestCertificates.create(directory, "one", "EC", "dns:one.example"));
-        identities.put(
-                "*.two.example",
-                TestCertificates.create(directory, "two", "RSA", "dns:*.two.example"));
+    void eachHostGetsItsCertificate() throws Exception {
+        identities.put("one.example", TestCertificates.create("one", "EC", "dns:one.example"));
+        identities.put("*.two.example", TestCertificates.create("two", "RSA", "dns:*.two.example"));
         assertThat(subject("one.example")).isEqualTo("CN=one");
         assertThat(subject("x.two.example")).isEqualTo("CN=two");
         assertThatThrownBy(() -> subject("three.example"))
