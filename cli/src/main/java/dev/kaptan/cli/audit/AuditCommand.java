@@ -71,7 +71,7 @@ public final class AuditCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         return switch (subcommand) {
             case "who-changed" -> whoChanged();
-            case "unused-permissions", "unused-rights" -> unusedPermissions();
+            case "unused-permissions" -> unusedPermissions();
             default ->
                     throw new IllegalArgumentException(
                             "unknown audit command '"

@@ -47,10 +47,7 @@ final class CertificatesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var cluster = selector.cluster();
-        if (cluster.isJoinedNode()) {
-            throw new IllegalArgumentException(
-                    "this host is a node of another cluster, which has the keys");
-        }
+        cluster.requireNotJoined("has the keys");
         if (!cluster.layout().hasStore()) {
             cluster.require(cluster.layout().pki());
         }

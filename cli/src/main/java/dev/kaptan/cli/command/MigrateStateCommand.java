@@ -75,7 +75,7 @@ public final class MigrateStateCommand implements Callable<Integer> {
     private @Nullable Path toKey;
 
     @Option(
-            names = {"--max-writes", "--most-writes"},
+            names = "--max-writes",
             paramLabel = "COUNT",
             defaultValue = "" + StoreMigration.DEFAULT_MAX_WRITES,
             description = "Maximum number of writes used to raise the target's revision")

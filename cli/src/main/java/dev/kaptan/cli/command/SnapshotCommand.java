@@ -67,10 +67,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var cluster = selector.cluster();
-        if (cluster.isJoinedNode()) {
-            throw new IllegalArgumentException(
-                    "this host is a node of another cluster, which holds the state");
-        }
+        cluster.requireNotJoined("holds the state");
         if (action != Action.LIST && name.isEmpty()) {
             throw new IllegalArgumentException(
                     "specify a name: kaptan snapshot " + action + " NAME");

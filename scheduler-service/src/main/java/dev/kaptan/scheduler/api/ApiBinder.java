@@ -6,6 +6,7 @@ import dev.kaptan.scheduler.loop.UnknownOutcomeException;
 
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /** Binds Pods through the {@code pods/binding} subresource. */
 public final class ApiBinder implements BindPlugin {
@@ -60,7 +61,7 @@ public final class ApiBinder implements BindPlugin {
             return current != null
                     && pod.uid().equals(current.getMetadata().getUid())
                     && nodeName.equals(current.getSpec().getNodeName());
-        } catch (RuntimeException unreachable) {
+        } catch (KubernetesClientException unreachable) {
             return false;
         }
     }

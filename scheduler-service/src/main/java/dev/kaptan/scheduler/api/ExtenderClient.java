@@ -89,7 +89,10 @@ public final class ExtenderClient {
         try {
             return new ExtenderResponse(Serialization.unmarshal(text, Object.class));
         } catch (RuntimeException noJson) {
-            throw new ExtenderException("the extender at %s did not return JSON".formatted(url));
+            var failure =
+                    new ExtenderException("the extender at %s did not return JSON".formatted(url));
+            failure.initCause(noJson);
+            throw failure;
         }
     }
 

@@ -9,7 +9,7 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.reader.NodeAffinityReader;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
@@ -85,7 +85,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
                 var terms =
                         allocation == null
                                 ? null
-                                : NodeSelectors.terms(allocation.getNodeSelector());
+                                : NodeAffinityReader.terms(allocation.getNodeSelector());
                 if (terms != null) {
                     reachedFrom.add(terms);
                 }

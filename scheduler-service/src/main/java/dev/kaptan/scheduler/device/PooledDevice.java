@@ -5,7 +5,7 @@ import dev.kaptan.cel.device.CelDeviceVariable;
 import dev.kaptan.cel.device.DeviceSelector;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.reader.NodeAffinityReader;
 
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.resource.v1.Device;
@@ -54,7 +54,7 @@ final class PooledDevice {
         this.apiDevice = apiDevice;
         this.nodeName = nodeName;
         this.nodeSelector = nodeSelector;
-        this.terms = NodeSelectors.terms(nodeSelector);
+        this.terms = NodeAffinityReader.terms(nodeSelector);
         this.consumed = consumed(apiDevice);
         if (!consumed.isEmpty()) {
             pool.addConsumer(this);

@@ -32,7 +32,7 @@ import dev.kaptan.scheduler.plugins.NodeResourcesFit;
 import dev.kaptan.scheduler.plugins.ResourceAllocationScore;
 import dev.kaptan.scheduler.plugins.SpreadConstraintDefaulter;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
-import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.reader.NodeAffinityReader;
 import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
@@ -156,7 +156,7 @@ final class ProfileFactory {
                                 : filter);
             }
         }
-        var added = NodeSelectors.required(config.args().addedAffinity());
+        var added = NodeAffinityReader.required(config.args().addedAffinity());
         if (added != null && enabled.contains("NodeAffinity")) {
             filters.add(new AddedNodeAffinity(added));
         }
@@ -193,7 +193,7 @@ final class ProfileFactory {
                             ? score
                             : new ConfigurableBalancedAllocation(args.balanced());
             case "NodeAffinity" ->
-                    new NodeAffinityScore(NodeSelectors.preferred(args.addedAffinity()));
+                    new NodeAffinityScore(NodeAffinityReader.preferred(args.addedAffinity()));
             case "InterPodAffinity" ->
                     new InterPodAffinityScore(
                             args.interPodAffinity().hardWeight(),

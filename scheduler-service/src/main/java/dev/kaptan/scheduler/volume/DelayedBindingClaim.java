@@ -4,7 +4,7 @@ import dev.kaptan.client.volume.PersistentVolumeMatcher;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.reader.NodeAffinityReader;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -50,7 +50,7 @@ public record DelayedBindingClaim(
         return PersistentVolumeMatcher.best(
                 claim,
                 free,
-                volume -> NodeSelectors.matches(volume.getSpec().getNodeAffinity(), node),
+                volume -> NodeAffinityReader.matches(volume.getSpec().getNodeAffinity(), node),
                 false);
     }
 
@@ -58,6 +58,6 @@ public record DelayedBindingClaim(
         var selected = selectedNode();
         return !storageClass.getProvisioner().equals(NO_PROVISIONER)
                 && (selected == null || selected.equals(node.name()))
-                && NodeSelectors.matches(storageClass.getAllowedTopologies(), node);
+                && NodeAffinityReader.matches(storageClass.getAllowedTopologies(), node);
     }
 }

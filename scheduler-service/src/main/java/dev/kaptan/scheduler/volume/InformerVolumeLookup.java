@@ -9,7 +9,7 @@ import dev.kaptan.client.volume.VolumeCandidateIndex;
 import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
-import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.reader.NodeAffinityReader;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -58,7 +58,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
                                     .formatted(claim.getSpec().getVolumeName()));
                 }
                 zones.addAll(VolumeZone.of(volume));
-                var terms = NodeSelectors.terms(volume.getSpec().getNodeAffinity());
+                var terms = NodeAffinityReader.terms(volume.getSpec().getNodeAffinity());
                 if (terms != null) {
                     reachedFrom.add(terms);
                 }

@@ -14,7 +14,7 @@ import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
-import dev.kaptan.scheduler.reader.NodeSelectors;
+import dev.kaptan.scheduler.reader.NodeAffinityReader;
 import dev.kaptan.scheduler.volume.DelayedBindingClaim;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 import dev.kaptan.scheduler.volume.VolumeRequirements;
@@ -155,7 +155,7 @@ class VolumeBindingTest {
     void schedulesToTheNodeOfABoundVolume() {
         var terms =
                 Objects.requireNonNull(
-                        NodeSelectors.terms(on("b", "1Gi").getSpec().getNodeAffinity()));
+                        NodeAffinityReader.terms(on("b", "1Gi").getSpec().getNodeAffinity()));
         assertThat(
                         nodeOf(
                                 decide(
@@ -164,7 +164,7 @@ class VolumeBindingTest {
                 .isEqualTo("b");
         var gone =
                 Objects.requireNonNull(
-                        NodeSelectors.terms(on("x", "1Gi").getSpec().getNodeAffinity()));
+                        NodeAffinityReader.terms(on("x", "1Gi").getSpec().getNodeAffinity()));
         assertThat(why(decide(new VolumeRequirements(null, List.of(gone), List.of(), List.of()))))
                 .isEqualTo(
                         "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node"

@@ -14,11 +14,16 @@ final class TarArchives {
 
     private TarArchives() {}
 
+    private static TarArchiveOutputStream open(ByteArrayOutputStream bytes) {
+        var tar = new TarArchiveOutputStream(bytes, "UTF-8");
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        return tar;
+    }
+
     /** Returns an archive whose names are relative to the directory. */
     static byte[] of(Path directory, List<Path> files) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var tar = new TarArchiveOutputStream(bytes, "UTF-8")) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        try (var tar = open(bytes)) {
             for (var file : files) {
                 var entry = new TarArchiveEntry(directory.relativize(file).toString());
                 entry.setSize(Files.size(file));
@@ -33,7 +38,7 @@ final class TarArchives {
 
     static byte[] ofEmptyFile(String name) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var tar = new TarArchiveOutputStream(bytes, "UTF-8")) {
+        try (var tar = open(bytes)) {
             tar.putArchiveEntry(new TarArchiveEntry(name));
             tar.closeArchiveEntry();
         }

@@ -56,6 +56,18 @@ public record ClusterHandle(Installation installation, Path directory) {
         return Files.exists(layout().membership());
     }
 
+    /**
+     * Rejects a command on a joined worker node.
+     *
+     * @param reason continues "another cluster, which", as in {@code has the keys}
+     */
+    public void requireNotJoined(String reason) {
+        if (isJoinedNode()) {
+            throw new IllegalArgumentException(
+                    "this host is a node of another cluster, which " + reason);
+        }
+    }
+
     /** Whether this host is one of several control plane nodes. */
     public boolean hasSharedControlPlane() {
         return Files.exists(layout().controlPlane());

@@ -1,12 +1,9 @@
 package dev.kaptan.standalone.lifecycle;
 
-import dev.kaptan.standalone.platform.ExternalPrograms;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.supervisor.PauseMarker;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 
 /** Suspends a cluster's JVM and its containers, and resumes them. */
@@ -14,6 +11,10 @@ public record ClusterPauser(ClusterHandle cluster) {
 
     private PauseMarker marker() {
         return new PauseMarker(cluster.layout());
+    }
+
+    private PodContainers containers() {
+        return new PodContainers(cluster.layout());
     }
 
     /**
@@ -29,7 +30,7 @@ public record ClusterPauser(ClusterHandle cluster) {
         marker().write(process);
         // Suspend the JVM first; otherwise liveness probes would fail and restart the containers.
         Platform.current().setSuspended(process, true);
-        setContainersPaused(true);
+        containers().setPaused(containers().running(cluster.layout().podUids()), true);
         return !paused;
     }
 
@@ -53,53 +54,12 @@ public record ClusterPauser(ClusterHandle cluster) {
         if (!marker().exists()) {
             return false;
         }
-        setContainersPaused(false);
+        containers().resumeAll(cluster.layout().podUids());
         var process = cluster.state().process();
         if (process != null) {
             Platform.current().setSuspended(process, false);
         }
         marker().delete();
         return true;
-    }
-
-    /**
-     * Pauses or unpauses the containers, ignoring those that have exited or are already in that
-     * state.
-     */
-    private void setContainersPaused(boolean paused) throws IOException, InterruptedException {
-        var layout = cluster.layout();
-        var ctr = new CtrCommandLineBuilder(layout);
-        var host = cluster.dockerHost();
-        if (ctr.isInstalled()) {
-            for (var task : ids(ctr.command("tasks", "ls", "-q"))) {
-                ExternalPrograms.run(ctr.command("tasks", paused ? "pause" : "resume", task));
-            }
-        } else if (host != null) {
-            var containers = new ArrayList<String>();
-            for (var uid : layout.podUids()) {
-                containers.addAll(
-                        ids(
-                                List.of(
-                                        "docker",
-                                        "-H",
-                                        host,
-                                        "ps",
-                                        "-q",
-                                        "--filter",
-                                        "label=io.kubernetes.pod.uid=" + uid)));
-            }
-            if (!containers.isEmpty()) {
-                containers.addAll(0, List.of("docker", "-H", host, paused ? "pause" : "unpause"));
-                ExternalPrograms.run(containers);
-            }
-        }
-    }
-
-    private static List<String> ids(List<String> command) throws InterruptedException {
-        return ExternalPrograms.run(command)
-                .output()
-                .lines()
-                .filter(line -> line.matches("[0-9a-f]{12,}"))
-                .toList();
     }
 }

@@ -2,6 +2,8 @@ package dev.kaptan.testcluster.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.testcluster.timeline.Author;
 
@@ -42,7 +44,7 @@ public record ClientRequest(Caller caller, ApiRequest request, Author author) {
     public JsonNode body() {
         try {
             return Json.parse(request.body().read());
-        } catch (RuntimeException notJson) {
+        } catch (MalformedBodyException | ApiException notJson) {
             return Json.object();
         }
     }

@@ -30,13 +30,18 @@ public final class BoundedHttpCall {
     public static HttpResponse<byte[]> send(
             HttpClient client, HttpRequest request, long maxBytes, Duration timeout)
             throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<byte[]>> response =
-                client.sendAsync(request, headers -> new SizeLimitedBodySubscriber(maxBytes));
+        return await(
+                client.sendAsync(request, headers -> new SizeLimitedBodySubscriber(maxBytes)),
+                timeout.toMillis());
+    }
+
+    /** Waits for a response, and cancels the call if there is none. */
+    static <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response, long millis)
+            throws IOException, InterruptedException {
         try {
-            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new HttpTimeoutException(
-                    "no complete response within " + timeout.toMillis() + " ms");
+            throw new HttpTimeoutException("no complete response within " + millis + " ms");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure
                     ? failure

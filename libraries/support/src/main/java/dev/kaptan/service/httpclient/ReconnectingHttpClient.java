@@ -15,7 +15,6 @@ import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -96,16 +95,7 @@ public final class ReconnectingHttpClient extends HttpClient {
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body)
             throws IOException, InterruptedException {
-        var response = sendAsync(request, body);
-        try {
-            return response.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException failure
-                    ? failure
-                    : new IOException(e.getCause());
-        } finally {
-            response.cancel(true);
-        }
+        return BoundedHttpCall.await(sendAsync(request, body), Long.MAX_VALUE);
     }
 
     private synchronized HttpClient current() {

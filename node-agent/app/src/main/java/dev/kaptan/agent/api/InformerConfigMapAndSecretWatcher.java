@@ -4,6 +4,7 @@ import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.ConfigMapAndSecretWatcher;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.InformerRegistration;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.cache.Store;
@@ -18,10 +19,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -40,8 +40,9 @@ public final class InformerConfigMapAndSecretWatcher
     private final SharedInformers informers;
     private final ConfigMapAndSecretSource direct;
 
-    /** The UIDs of the Pods that use each watch. Changed only while holding this object's lock. */
-    private final Map<WatchedResource<?>, Set<String>> users = new ConcurrentHashMap<>();
+    /** The watches of each Pod, by its UID. Guarded by this object's lock. */
+    private final Map<String, Map<WatchedResource<?>, InformerRegistration<?>>> watches =
+            new HashMap<>();
 
     private volatile Consumer<String> changed = uid -> {};
 
@@ -91,25 +92,26 @@ public final class InformerConfigMapAndSecretWatcher
         }
     }
 
+    @SuppressWarnings("unchecked") // the resource determines the type
     private synchronized <T extends HasMetadata> Informer<T> watch(
             String podUid, WatchedResource<T> resource) {
-        var pods = users.computeIfAbsent(resource, absent -> ConcurrentHashMap.newKeySet());
-        boolean first = pods.isEmpty();
-        pods.add(podUid);
-        var informer = informers.of(resource);
-        return first
-                ? informer.handle(InformerEventHandler.onAny(object -> pods.forEach(changed)))
-                : informer;
+        var own = watches.computeIfAbsent(podUid, uid -> new HashMap<>());
+        if (!own.containsKey(resource)) {
+            own.put(
+                    resource,
+                    informers.register(
+                            resource,
+                            InformerEventHandler.onAny(object -> changed.accept(podUid))));
+        }
+        return (Informer<T>) own.get(resource).informer();
     }
 
     @Override
     public synchronized void release(String podUid) {
-        users.forEach((resource, pods) -> {
-            if (pods.remove(podUid) && pods.isEmpty()) {
-                users.remove(resource);
-                informers.stop(resource);
-            }
-        });
+        var own = watches.remove(podUid);
+        if (own != null) {
+            own.values().forEach(InformerRegistration::close);
+        }
     }
 
     @Override

@@ -74,16 +74,14 @@ public final class NodeAgent implements AutoCloseable {
         reporter = reporter(context, base.runtime, network, eviction, cgroups.reservation);
         loop =
                 new AgentLoop(
-                        context.informers(),
-                        context.boundPods(),
+                        context,
                         base.pods,
-                        view,
+                        new RuntimeRelister(
+                                base.runtime, view, logLinker(context.properties(), base.runtime)),
                         host.podHost,
                         workers,
-                        base.runtime,
                         reporter,
                         eviction.shutdown,
-                        logLinker(context.properties(), base.runtime),
                         otherLoops(
                                 context,
                                 base,

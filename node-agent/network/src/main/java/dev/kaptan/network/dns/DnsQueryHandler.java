@@ -1,5 +1,7 @@
 package dev.kaptan.network.dns;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Message;
 
 import java.io.IOException;
@@ -8,6 +10,8 @@ import java.nio.ByteBuffer;
 
 /** Parses untrusted DNS messages and passes them to the responder. */
 final class DnsQueryHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DnsQueryHandler.class);
 
     /**
      * The size of the message header (RFC 1035 section 4.1.1). A shorter message cannot be
@@ -68,6 +72,7 @@ final class DnsQueryHandler {
         try {
             return new Message(bytes);
         } catch (IOException | RuntimeException e) {
+            LOG.debug("malformed DNS query", e);
             return new Message(Byte.toUnsignedInt(bytes[0]) << 8 | Byte.toUnsignedInt(bytes[1]));
         }
     }

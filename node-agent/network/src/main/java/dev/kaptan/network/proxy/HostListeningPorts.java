@@ -1,5 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,8 @@ import java.util.stream.Stream;
  * over these ports, so a tenant's Pod cannot intercept a database on localhost:5432.
  */
 final class HostListeningPorts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostListeningPorts.class);
 
     /** The name of the nftables set for these ports. */
     static final String SET = "listening";
@@ -69,6 +74,7 @@ final class HostListeningPorts {
 
             return found;
         } catch (Exception e) {
+            LOG.debug("cannot read the host's listening sockets", e);
             return Set.of();
         }
     }

@@ -97,25 +97,23 @@ public final class ServiceProxy implements AutoCloseable {
     private volatile String lastFailure = "";
 
     private ServiceProxy(
+            PrivilegedHostAccess host,
+            Conntrack flows,
             ProxySettings settings,
             SharedInformers informers,
             ControllerFactory controllers,
-            NftTableSyncer rules,
-            PodBridgeConfigurer bridge,
-            DockerUserChainRule firewall,
             NftRuleSource extraRules,
             Supplier<String> zone,
-            ServiceCidrRouteInstaller routes,
-            PodRouteGuard podRoute,
             WarningEventReporter warningEvents) {
         this.settings = settings;
-        this.rules = rules;
+        this.rules = new NftTableSyncer(new NftScriptWriter(settings), host, flows);
         this.health = new ServiceHealthServer(settings.listenAddresses());
-        this.bridge = bridge;
-        this.firewall = firewall;
+        this.bridge = new PodBridgeConfigurer(new InterfaceAddresses(), host);
+        this.firewall =
+                DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork());
         this.extraRules = extraRules;
-        this.routes = routes;
-        this.podRoute = podRoute;
+        this.routes = new ServiceCidrRouteInstaller(host, settings.networks());
+        this.podRoute = new PodRouteGuard(host, settings.podNetwork());
         this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
@@ -145,17 +143,7 @@ public final class ServiceProxy implements AutoCloseable {
             Supplier<String> zone,
             WarningEventReporter warningEvents) {
         return new ServiceProxy(
-                settings,
-                informers,
-                controllers,
-                new NftTableSyncer(new NftScriptWriter(settings), host, flows),
-                new PodBridgeConfigurer(new InterfaceAddresses(), host),
-                DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork()),
-                extraRules,
-                zone,
-                new ServiceCidrRouteInstaller(host, settings.networks()),
-                new PodRouteGuard(host, settings.podNetwork()),
-                warningEvents);
+                host, flows, settings, informers, controllers, extraRules, zone, warningEvents);
     }
 
     /**

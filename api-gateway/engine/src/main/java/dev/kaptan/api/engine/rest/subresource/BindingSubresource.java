@@ -14,11 +14,11 @@ import dev.kaptan.api.engine.rest.write.WritePipeline;
 import dev.kaptan.api.engine.rest.write.WriteScope;
 import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.builtin.pod.BindingStrategy;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ArrayNode;
@@ -70,31 +70,14 @@ public final class BindingSubresource {
         if (!MetadataFields.name(binding).equals(pod)) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
-        requireNode(pod, binding);
-        Field labels = Field.of(binding).get("metadata", "labels");
-        ObjectMetaValidation.validateLabels(labels);
-        if (labels.hasErrors()) {
-            throw ApiException.invalid("", "Binding", pod, labels.causes());
+        Field root = Field.of(binding);
+        new BindingStrategy().validateCreate(root);
+        if (!root.hasErrors()) {
+            ObjectMetaValidation.validateLabels(root.get("metadata", "labels"));
         }
-    }
-
-    private static void requireNode(String name, ObjectNode binding) {
-        String kind = Json.text(binding, "target", "kind");
-        if (!kind.isEmpty() && !kind.equals("Node")) {
-            throw invalid(
-                    name,
-                    "FieldValueNotSupported",
-                    "target.kind",
-                    "Unsupported value: \"" + kind + "\": supported values: \"Node\", \"<empty>\"");
+        if (root.hasErrors()) {
+            throw ApiException.invalid("", "Binding", pod, root.causes());
         }
-        if (Json.text(binding, "target", "name").isEmpty()) {
-            throw invalid(name, "FieldValueRequired", "target.name", "Required value");
-        }
-    }
-
-    private static ApiException invalid(String name, String reason, String field, String message) {
-        return ApiException.invalid(
-                "", "Binding", name, List.of(new Cause(reason, message, field)));
     }
 
     private ObjectNode bound(WriteTarget target, ObjectNode pod, ObjectNode binding) {

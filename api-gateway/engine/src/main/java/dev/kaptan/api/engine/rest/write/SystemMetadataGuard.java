@@ -4,7 +4,6 @@ import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
@@ -93,12 +92,9 @@ final class SystemMetadataGuard {
         }
         if (given == 0) {
             if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {
-                throw target.invalid(
-                        List.of(
-                                new Cause(
-                                        "FieldValueInvalid",
-                                        "Invalid value: 0: must be specified for an update",
-                                        "metadata.resourceVersion")));
+                Field field = Field.at("metadata.resourceVersion");
+                field.invalidValue(0, "must be specified for an update");
+                throw target.invalid(field.causes());
             }
         } else if (given != old.revision()) {
             throw target.modified();

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.storage.StoreException;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.List;
  */
 record EncryptionProviderChain(
         @Nullable EncryptionKey writer, List<EncryptionKey> keys, boolean readsPlain) {
+    private static final Logger LOG = LoggerFactory.getLogger(EncryptionProviderChain.class);
 
     /** The plaintext chain, for resources that no rule covers. */
     static final EncryptionProviderChain NONE = new EncryptionProviderChain(null, List.of(), true);
@@ -71,6 +74,7 @@ record EncryptionProviderChain(
         } catch (StoreException unavailable) {
             throw unavailable;
         } catch (GeneralSecurityException | RuntimeException e) {
+            LOG.debug("the current key does not open {}", storageKey, e);
             return true;
         }
     }
