@@ -3,6 +3,7 @@ package dev.kaptan.standalone.volumes;
 import static dev.kaptan.standalone.datadir.DataDirectoryLayout.children;
 
 import dev.kaptan.agent.copy.DirectoryCopier;
+import dev.kaptan.agent.copy.Precopy;
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.linux.NativeFileDescriptor;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -10,6 +11,9 @@ import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.state.restore.AtomicDirectoryReplacer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,9 +34,12 @@ import java.util.concurrent.CompletionException;
  */
 public record VolumeData(Path dataDirectory) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeData.class);
+
     static final String NODES = "nodes";
     static final String VOLUMES = "volumes";
     private static final List<String> KINDS = List.of(VOLUMES, "snapshots");
+    private static final String PRECOPY = "precopy";
     private static final int ATTEMPTS = 3;
 
     /** The copier recurses once per directory level. */
@@ -81,8 +88,8 @@ public record VolumeData(Path dataDirectory) {
     }
 
     /**
-     * Copies all volumes as they are at one moment. The Pods that use them are paused during the
-     * copy, but not while it is written to disk.
+     * Copies all volumes as they are at one moment. The Pods that use them are paused only while
+     * the files that have changed recently are copied.
      */
     public void copyTo(Path target) throws IOException {
         createPrivate(target.resolve(NODES));
@@ -115,6 +122,33 @@ public record VolumeData(Path dataDirectory) {
     private boolean copyPaused(Path target) throws IOException {
         var users = users();
         users.resume();
+        try {
+            var precopy =
+                    users.running().isEmpty() ? Precopy.none() : precopy(target.resolve(PRECOPY));
+            return copyPaused(target, users, precopy);
+        } finally {
+            SafeTreeRemover.remove(target, PRECOPY);
+        }
+    }
+
+    /** Copies what it can while the Pods run. */
+    private Precopy precopy(Path into) throws IOException {
+        var precopy = Precopy.begin(dataDirectory);
+        try {
+            for (var parent : parents(dataDirectory)) {
+                copyAll(
+                        dataDirectory.resolve(parent),
+                        into.resolve(parent),
+                        (from, to) ->
+                                DirectoryCopier.precopy(from, to, precopy, this::requireSpace));
+            }
+        } catch (IOException e) {
+            LOG.debug("The volumes change too fast to be copied early", e);
+        }
+        return precopy;
+    }
+
+    private boolean copyPaused(Path target, VolumeUsers users, Precopy precopy) throws IOException {
         var running = users.running();
         var onExit = new Thread(this::resumeOnExit);
         Runtime.getRuntime().addShutdownHook(onExit);
@@ -123,7 +157,7 @@ public record VolumeData(Path dataDirectory) {
                 return false;
             }
             for (var parent : parents(dataDirectory)) {
-                copyAll(dataDirectory.resolve(parent), target.resolve(parent));
+                copyAll(dataDirectory.resolve(parent), target.resolve(parent), precopy);
             }
 
         } finally {
@@ -146,7 +180,20 @@ public record VolumeData(Path dataDirectory) {
         users().resume();
     }
 
-    private void copyAll(Path from, Path into) throws IOException {
+    private interface Copier {
+        void copy(Path source, Path target) throws IOException;
+    }
+
+    private void copyAll(Path from, Path into, Precopy precopy) throws IOException {
+        copyAll(
+                from,
+                into,
+                (source, target) ->
+                        DirectoryCopier.copyWithoutSync(
+                                source, target, precopy, this::requireSpace));
+    }
+
+    private static void copyAll(Path from, Path into, Copier copier) throws IOException {
         createPrivate(into);
         for (var name : directoriesIn(from)) {
             var done = new CompletableFuture<Boolean>();
@@ -154,7 +201,7 @@ public record VolumeData(Path dataDirectory) {
                     .daemon()
                     .name("copy " + name)
                     .stackSize(STACK_BYTES)
-                    .start(() -> copy(from.resolve(name), into.resolve(name), done));
+                    .start(() -> copy(copier, from.resolve(name), into.resolve(name), done));
             try {
                 done.join();
             } catch (CompletionException e) {
@@ -172,17 +219,16 @@ public record VolumeData(Path dataDirectory) {
         }
     }
 
-    private void copy(Path source, Path target, CompletableFuture<Boolean> done) {
-        var reserve = new DiskReserve(dataDirectory);
+    private void requireSpace() throws IOException {
+        if (new DiskReserve(dataDirectory).isDiskFull()) {
+            throw new IOException("the disk has no space for the copy");
+        }
+    }
+
+    private static void copy(
+            Copier copier, Path source, Path target, CompletableFuture<Boolean> done) {
         try {
-            DirectoryCopier.copyWithoutSync(
-                    source,
-                    target,
-                    () -> {
-                        if (reserve.isDiskFull()) {
-                            throw new IOException("the disk has no space for the copy");
-                        }
-                    });
+            copier.copy(source, target);
             done.complete(true);
         } catch (IOException | RuntimeException | Error e) {
             done.completeExceptionally(e);
@@ -230,7 +276,7 @@ public record VolumeData(Path dataDirectory) {
         for (var name : names) {
             var staged = replacer().stage(name);
             Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rwx------"));
-            copyAll(saved.resolve(name), staged);
+            copyAll(saved.resolve(name), staged, Precopy.none());
         }
         sync(dataDirectory);
         users().remove();

@@ -48,8 +48,19 @@ public final class DirectoryCopier {
     private final Map<FileStat.InodeKey, Path> linked = new HashMap<>();
     private long hardLinkTableBytes;
     private final long device;
+    private final Precopy precopy;
 
-    private DirectoryCopier(AbortCheck abortCheck, UserXattrCopier xattrCopier, long device) {
+    /** Whether this copy fills the precopy, rather than using it. */
+    private final boolean early;
+
+    private DirectoryCopier(
+            AbortCheck abortCheck,
+            UserXattrCopier xattrCopier,
+            long device,
+            Precopy precopy,
+            boolean early) {
+        this.precopy = precopy;
+        this.early = early;
         this.abortCheck = abortCheck;
         this.xattrCopier = xattrCopier;
         this.device = device;
@@ -63,7 +74,7 @@ public final class DirectoryCopier {
      * @throws IOException at the first file that cannot be copied; the partial copy remains
      */
     static void copy(Path source, Path target, AbortCheck abortCheck) throws IOException {
-        copyWithoutSync(source, target, abortCheck);
+        copyWithoutSync(source, target, Precopy.none(), abortCheck);
         try (var done = NativeFileDescriptor.read(target)) {
             done.sync();
         }
@@ -71,8 +82,28 @@ public final class DirectoryCopier {
 
     /**
      * Like {@link #copy}, but the caller must sync the file system before it relies on the copy.
+     *
+     * @param precopy supplies the files that have not changed since {@link #precopy}; its directory
+     *     must be removed afterwards
      */
-    public static void copyWithoutSync(Path source, Path target, AbortCheck abortCheck)
+    public static void copyWithoutSync(
+            Path source, Path target, Precopy precopy, AbortCheck abortCheck) throws IOException {
+        copyTree(source, target, precopy, false, abortCheck);
+    }
+
+    /**
+     * Copies the files that are unlikely to change, and adds them to a precopy.
+     *
+     * @param target a temporary directory on the file system of the final copy, as for {@link
+     *     #copy}
+     */
+    public static void precopy(Path source, Path target, Precopy precopy, AbortCheck abortCheck)
+            throws IOException {
+        copyTree(source, target, precopy, true, abortCheck);
+    }
+
+    private static void copyTree(
+            Path source, Path target, Precopy precopy, boolean early, AbortCheck abortCheck)
             throws IOException {
         try (var held = NativeFileDescriptor.openPath(source)) {
             if (held == null) {
@@ -80,7 +111,7 @@ public final class DirectoryCopier {
             }
             var stat = FileStat.of(held.path());
             var users = UserXattrCopier.between(source, target.resolveSibling(""));
-            var copy = new DirectoryCopier(abortCheck, users, stat.key().device());
+            var copy = new DirectoryCopier(abortCheck, users, stat.key().device(), precopy, early);
             copy.copyDirectory(held, stat, target, target, 0);
         }
     }
@@ -176,9 +207,17 @@ public final class DirectoryCopier {
             }
             if (stat.isDirectory()) {
                 copyDirectory(held, stat, to, fullPath, depth);
+            } else if (early) {
+                if (precopy.accepts(stat)) {
+                    copyContent(held, to);
+                    copyMetadata(held, stat, to);
+                    precopy.add(stat, fullPath);
+                }
             } else if (!linkIfAlreadyCopied(stat, to)) {
-                copyContent(held, to);
-                copyMetadata(held, stat, to);
+                if (!precopy.linkTo(stat, to)) {
+                    copyContent(held, to);
+                    copyMetadata(held, stat, to);
+                }
                 if (stat.links() > 1) {
                     recordHardLink(stat.key(), fullPath);
                 }

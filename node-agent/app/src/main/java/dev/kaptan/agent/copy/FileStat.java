@@ -13,14 +13,24 @@ import java.util.Objects;
  *
  * @param links the number of hard links
  * @param mode includes the file type bits
+ * @param changed the time of the last change to the data or the metadata, which no user can set
  */
-record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTime modified) {
+record FileStat(
+        InodeKey key,
+        int links,
+        int mode,
+        int owner,
+        int group,
+        FileTime modified,
+        long size,
+        FileTime changed) {
 
     /** Identifies a file by device and inode, regardless of its names. */
     record InodeKey(long device, long inode) {}
 
     /** The attributes to read. Omits user names, which would need a lookup for each file. */
-    private static final String ATTRIBUTES = "unix:dev,ino,nlink,mode,uid,gid,lastModifiedTime";
+    private static final String ATTRIBUTES =
+            "unix:dev,ino,nlink,mode,uid,gid,lastModifiedTime,size,ctime";
 
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
@@ -44,7 +54,9 @@ record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTim
                 (int) number(all, "mode"),
                 (int) number(all, "uid"),
                 (int) number(all, "gid"),
-                (FileTime) Objects.requireNonNull(all.get("lastModifiedTime")));
+                (FileTime) Objects.requireNonNull(all.get("lastModifiedTime")),
+                number(all, "size"),
+                (FileTime) Objects.requireNonNull(all.get("ctime")));
     }
 
     private static long number(Map<String, Object> all, String name) {
