@@ -2,18 +2,21 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterLauncher;
 import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 import dev.kaptan.standalone.lifecycle.ClusterState;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
+import dev.kaptan.standalone.platform.BootService;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Stops and starts a cluster or a joined node while its Pods keep running. */
@@ -35,46 +38,77 @@ final class RestartCommand implements Callable<Integer> {
         cluster.require(
                 cluster.isJoinedNode() ? cluster.layout().membership() : cluster.layout().pki());
         requireApplicableOptions(cluster);
+        var file = new ConfigFile(cluster.directory());
+        var previous = file.read();
         var config = options.config();
         var outerEngine = cluster.outerEngine();
         if (outerEngine != null) {
             try (var container = new ContainerCluster(cluster, outerEngine)) {
                 int code = container.down(true);
-                return code == 0 ? new UpCommand(options).call() : code;
+                return code != 0
+                        ? code
+                        : start(
+                                new UpCommand(options)::call,
+                                () -> container.up(previous, Set.of()));
             }
         }
         var role = cluster.isJoinedNode() ? ClusterProcessRole.NODE : ClusterProcessRole.CLUSTER;
-        new ClusterLauncher(cluster, System.out).prepare(role); // while the cluster still serves
+        var launcher = new ClusterLauncher(cluster, System.out);
+        launcher.prepare(role); // while the cluster still serves
         var service = cluster.bootService();
         if (service.isActive()) {
             // The service manager reacts to an exit by running the stop command, so it must
             // restart.
-            new ConfigFile(cluster.directory()).write(config);
-            service.restart();
-            System.out.println("Kaptan has restarted.");
-            return 0;
+            return start(
+                    () -> restart(service, cluster, config),
+                    () -> restart(service, cluster, previous));
         }
         new ClusterStopper(cluster).stop(System.out::println);
-        return start(cluster, role);
+        return start(
+                () -> options.start(role, _ -> "Kaptan has restarted."),
+                () -> {
+                    if (cluster.state().phase() != ClusterState.Phase.RUNNING) {
+                        new ClusterStopper(cluster).stop(System.out::println);
+                        launcher.start(role, List.of());
+                    }
+                    return 0;
+                });
+    }
+
+    /** Starts the cluster, and returns the exit code of the command. */
+    private interface Start {
+        int run() throws IOException, InterruptedException;
     }
 
     /** Most options are checked only by the start, so a mistake must not leave the cluster down. */
-    private int start(ClusterHandle cluster, ClusterProcessRole role)
+    private int start(Start withNewOptions, Start withPreviousOptions)
             throws IOException, InterruptedException {
-        try {
-            return options.start(role, _ -> "Kaptan has restarted.");
-        } catch (IllegalArgumentException rejected) {
-            if (options.settings().isEmpty() || options.isForeground()) {
-                throw rejected;
-            }
-            System.err.println(ErrorMessageFormatter.of(rejected));
-            if (cluster.state().phase() != ClusterState.Phase.RUNNING) {
-                System.out.println("Starting with the previous options");
-                new ClusterStopper(cluster).stop(System.out::println);
-                new ClusterLauncher(cluster, System.out).start(role, List.of());
-            }
-            return 1;
+        if (options.settings().isEmpty() || options.isForeground()) {
+            return withNewOptions.run();
         }
+        try {
+            if (withNewOptions.run() == 0) {
+                return 0;
+            }
+        } catch (IllegalArgumentException rejected) {
+            System.err.println(ErrorMessageFormatter.of(rejected));
+        }
+        System.out.println("Keeping the previous options");
+        withPreviousOptions.run();
+        return 1;
+    }
+
+    private static int restart(BootService service, ClusterHandle cluster, ClusterConfig config)
+            throws IOException, InterruptedException {
+        new ConfigFile(cluster.directory()).write(config);
+        try {
+            service.restart();
+        } catch (IOException failed) {
+            var reason = new ClusterLauncher(cluster, System.out).lastFailure();
+            throw new IllegalArgumentException(reason.orElse(failed.getMessage()), failed);
+        }
+        System.out.println("Kaptan has restarted.");
+        return 0;
     }
 
     private void requireApplicableOptions(ClusterHandle cluster) {

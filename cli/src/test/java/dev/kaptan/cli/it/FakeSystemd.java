@@ -18,16 +18,32 @@ record FakeSystemd(Path directory) {
 
     private static final Duration START = Duration.ofMinutes(10);
 
+    /** Records its calls. Only {@code restart} has an effect, after {@link #restartForReal}. */
+    private static final String SYSTEMCTL =
+            """
+            #!/bin/sh
+            echo "$@" >>"$0.calls"
+            [ ! -e "$0.restarts" ] || case " $* " in *" restart "*)
+                eval "$(sed -n 's/^ExecStop=//p' "$KAPTAN_UNITS"/*.service)" >/dev/null 2>&1
+                eval "$(sed -n 's/^ExecStart=//p' "$KAPTAN_UNITS"/*.service)" >/dev/null 2>&1
+            esac
+            """;
+
     static FakeSystemd in(Path directory) {
         try {
             Files.createDirectories(directory.resolve("units"));
             var program = directory.resolve("systemctl");
-            Files.writeString(program, "#!/bin/sh\necho \"$@\" >>\"$0.calls\"\n");
+            Files.writeString(program, SYSTEMCTL);
             Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
             return new FakeSystemd(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    FakeSystemd restartForReal() throws IOException {
+        Files.createFile(directory.resolve("systemctl.restarts"));
+        return this;
     }
 
     /** Returns the environment for the launcher. */
