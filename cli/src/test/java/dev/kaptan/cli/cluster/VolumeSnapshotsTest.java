@@ -207,10 +207,16 @@ class VolumeSnapshotsTest {
                 "1Gi",
                 "dataSourceRef: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: x,"
                         + " namespace: kube-public}");
-        await(
-                "the claim is refused",
-                () -> events("reaching"),
-                all -> all.stream().anyMatch(each -> each.contains("another namespace")));
+        assertThat(
+                        cluster.client()
+                                .persistentVolumeClaims()
+                                .inNamespace("default")
+                                .withName("reaching")
+                                .require()
+                                .getSpec()
+                                .getDataSourceRef())
+                .as("dropped, as upstream does without its alpha feature gate")
+                .isNull();
         assertThatThrownBy(() ->
                         snapshot(
                                 "two",

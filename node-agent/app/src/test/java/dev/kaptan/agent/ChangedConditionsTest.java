@@ -2,16 +2,21 @@ package dev.kaptan.agent;
 
 import static dev.kaptan.agent.testing.TestPods.bound;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.agent.plan.RestartBackoff;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.Polling;
 
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceFieldSelector;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
@@ -20,16 +25,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Tests that a backoff ends as soon as its cause may be gone. */
-class BackoffResetTest {
+/**
+ * Tests that the agent follows the conditions of now: a backoff ends as soon as its cause may be
+ * gone, and defaults are those of the Node.
+ */
+class ChangedConditionsTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration BEFORE_THE_BACKOFF_ENDS =
             RestartBackoff.INITIAL_DELAY.minusSeconds(2);
     private static final String IMAGE = "busybox:1.36";
+
+    private static final Map<String, String> VARIABLES = new ConcurrentHashMap<>();
 
     @TempDir static Path directory;
     private static TestApiServer api;
@@ -40,12 +53,7 @@ class BackoffResetTest {
     static void startAgent() throws Exception {
         api = new TestApiServer();
         runtime =
-                new InMemoryContainerRuntime(
-                                Clock.systemUTC(),
-                                spec ->
-                                        spec.resources().memoryLimitBytes() == 30 << 20
-                                                ? SimulatedBehavior.runsOutOfMemory(Duration.ZERO)
-                                                : SimulatedBehavior.runsForever())
+                new InMemoryContainerRuntime(Clock.systemUTC(), ChangedConditionsTest::behavior)
                         .withImage(IMAGE)
                         .withFailingPull("built:1", "no such host")
                         .withFailingPull("registry.example/private:1", "denied");
@@ -53,6 +61,13 @@ class BackoffResetTest {
                 AgentUnderTest.start(
                         api, directory.resolve("data"), new TestPki(directory), runtime);
         AgentUnderTest.assignPodCidr(api);
+    }
+
+    private static SimulatedBehavior behavior(ContainerSpec spec) {
+        spec.env().forEach(variable -> VARIABLES.put(variable.name(), variable.value()));
+        return spec.resources().memoryLimitBytes() == 30 << 20
+                ? SimulatedBehavior.runsOutOfMemory(Duration.ZERO)
+                : SimulatedBehavior.runsForever();
     }
 
     @AfterAll
@@ -94,6 +109,30 @@ class BackoffResetTest {
                 """);
 
         awaitState("small", "running", BEFORE_THE_BACKOFF_ENDS);
+    }
+
+    /** The allocatable memory excludes what is reserved for Kaptan, unlike the host's. */
+    @Test
+    void withoutALimitTheDownwardApiReportsWhatTheNodeCanAllocate() {
+        var pod = bound("unlimited", IMAGE);
+        var limit = new ResourceFieldSelector(null, null, "limits.memory");
+        pod.getSpec()
+                .getContainers()
+                .getFirst()
+                .getEnv()
+                .add(
+                        new EnvVarBuilder()
+                                .withName("LIMIT")
+                                .withNewValueFrom()
+                                .withResourceFieldRef(limit)
+                                .endValueFrom()
+                                .build());
+        api.create(pod);
+        awaitState("unlimited", "running", SOON);
+
+        var allocatable = api.node().getStatus().getAllocatable().get("memory");
+        assertThat(new BigDecimal(VARIABLES.get("LIMIT")))
+                .isEqualByComparingTo(allocatable.getNumericalAmount());
     }
 
     @Test

@@ -1,0 +1,56 @@
+package dev.kaptan.agent.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PodBuilder;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+class KubeletManagedFileWriterTest {
+
+    /** The files exist already with the mode that a umask of 077 gives them. */
+    @Test
+    void everyUserOfAContainerCanReadItsNetworkFiles(@TempDir Path data) throws IOException {
+        var directories = new PodDirectories(data);
+        var files =
+                List.of(
+                        directories.hosts("u"),
+                        directories.resolvConf("u"),
+                        directories.hostname("u"));
+        for (var file : files) {
+            Files.createDirectories(file.getParent());
+            Files.createFile(
+                    file,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+        }
+        var pod =
+                new PodBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName("web")
+                        .withUid("u")
+                        .endMetadata()
+                        .withNewSpec()
+                        .endSpec()
+                        .build();
+
+        new KubeletManagedFileWriter(
+                        directories,
+                        data.resolve("etc"),
+                        () -> new ClusterDnsSettings(List.of("10.96.0.10"), "cluster.local"))
+                .write(pod, "web", "10.244.0.2");
+
+        for (var file : files) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-r--r--");
+        }
+    }
+}
