@@ -1,5 +1,7 @@
 package dev.kaptan.architecture;
 
+import static org.assertj.core.api.Assertions.within;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -107,6 +109,33 @@ class DocumentsTest {
         assertThat(SourceTree.javaFiles().stream().flatMap(file -> find(PAGE, file).stream()))
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(SourceTree.ROOT.resolve(page)).exists());
+    }
+
+    /** The two columns before a column of ratios are Kaptan's and the other result, in any order. */
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/reference/performance.md"})
+    void everyRatioFollowsFromItsRow(String page) throws IOException {
+        int checked = 0;
+        var header = List.<String>of();
+        for (var line : Files.readAllLines(SourceTree.ROOT.resolve(page))) {
+            var cells = Stream.of(line.split("\\|")).map(String::strip).toList();
+            int ratio = header.indexOf("Ratio");
+            if (!line.startsWith("|") || header.isEmpty()) {
+                header = line.startsWith("|") ? cells : List.of();
+            } else if (ratio > 0 && cells.get(ratio).matches("[\\d.]+")) {
+                double quotient = number(cells.get(ratio - 1)) / number(cells.get(ratio - 2));
+                assertThat(number(cells.get(ratio)))
+                        .as(line)
+                        .isCloseTo(header.get(ratio - 2).startsWith("Kaptan") ? 1 / quotient : quotient, within(0.0051));
+                checked++;
+            }
+        }
+        assertThat(checked).isPositive();
+    }
+
+    /** Reads {@code 1,642}, {@code 4.6 s} or {@code nginx: 29 MB}. */
+    private static double number(String cell) {
+        return Double.parseDouble(cell.replaceFirst(".*: ", "").replace(",", "").split(" ")[0]);
     }
 
     @Test

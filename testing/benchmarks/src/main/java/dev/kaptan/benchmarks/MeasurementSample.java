@@ -10,6 +10,9 @@ public final class MeasurementSample {
 
     private final double[] sorted;
 
+    /** Replaces the median of a sample of ratios. */
+    private @Nullable Double ratioOfMedians;
+
     private MeasurementSample(double[] values) {
         this.sorted = values.clone();
         Arrays.sort(sorted);
@@ -27,21 +30,20 @@ public final class MeasurementSample {
         return of(rounds.stream().mapToDouble(metric).toArray());
     }
 
-    /**
-     * Creates a sample with one value per round: the metric of {@code own} divided by that of
-     * {@code others}.
-     */
+    /** Returns the ratios of paired rounds. Its median is the quotient of the two medians, so that a reader can check it. */
     public static <T> MeasurementSample ofRatios(
             List<T> own, List<T> others, ToDoubleFunction<T> metric) {
         var ratios = new double[own.size()];
         Arrays.setAll(
                 ratios,
                 i -> metric.applyAsDouble(own.get(i)) / metric.applyAsDouble(others.get(i)));
-        return of(ratios);
+        var sample = of(ratios);
+sample.ratioOfMedians = of(own, metric).median() / of(others, metric).median();
+return sample;
     }
 
     public double median() {
-        return quantile(0.5);
+        return ratioOfMedians == null ? quantile(0.5) : ratioOfMedians;
     }
 
     /** Returns the nearest-rank quantile, such as the 99th percentile for a share of 0.99. */
