@@ -29,10 +29,6 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-standalone</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-junit-runtime</artifactId>
-    </dependency>
     <!-- Starts the programs of kaptan envtest. -->
     <dependency>
       <groupId>io.fabric8</groupId>

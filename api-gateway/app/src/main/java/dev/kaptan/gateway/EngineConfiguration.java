@@ -2,6 +2,7 @@ package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
+import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
@@ -144,7 +145,7 @@ class EngineConfiguration {
                 usage,
                 new ComponentHealthChecker(local, properties.components()),
                 extensions,
-                properties.release(),
+                ServedApis.all(properties.release()),
                 plugins);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
@@ -127,7 +128,7 @@ final class ApiServerFlags {
                 serviceCidr,
                 admission,
                 keys,
-                KubernetesRelease.parse(version.replaceFirst("^kube=", "")),
+                ServedApis.all(KubernetesRelease.parse(version.replaceFirst("^kube=", ""))),
                 Plugins.NONE);
     }
 

@@ -2,11 +2,16 @@ package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.http.ListenAddress;
-import dev.kaptan.testcluster.TestCluster;
+import dev.kaptan.cluster.ClusterBuilder;
+import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.component.SimulatedNodesComponent;
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.cluster.memory.AdvanceableClock;
+import dev.kaptan.cluster.memory.InMemoryBackend;
+import dev.kaptan.cluster.memory.Instrumentation;
 
 import java.io.UncheckedIOException;
-import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The {@code kube-apiserver} of an envtest folder: an in-memory API server with TLS, client
@@ -14,31 +19,37 @@ import java.util.Set;
  */
 public final class EnvtestApiServer {
 
-    /** The environment variable that adds the controllers, the scheduler and one simulated node. */
+    /** Selects the components: {@code true} for all with one simulated node, or their names. */
     static final String CONTROLLERS = "KAPTAN_ENVTEST_CONTROLLERS";
 
     private EnvtestApiServer() {}
 
     public static void main(String[] args) throws InterruptedException {
         try {
-            start(ApiServerFlags.parse(args), wantsControllers());
-        } catch (IllegalArgumentException | UncheckedIOException e) {
+            start(
+                    ApiServerFlags.parse(args),
+                    components(System.getenv().getOrDefault(CONTROLLERS, "")));
+        } catch (IllegalArgumentException | UncheckedIOException | StartupException e) {
             System.err.println("kube-apiserver (Kaptan): " + e.getMessage());
             System.exit(1);
         }
         Thread.currentThread().join();
     }
 
-    private static boolean wantsControllers() {
-        var value = System.getenv().getOrDefault(CONTROLLERS, "");
-        if (!List.of("", "true", "false").contains(value)) {
-            throw new IllegalArgumentException(
-                    CONTROLLERS + " must be true or false, not '" + value + "'");
+    private static ClusterBuilder components(String names) {
+        var builder = KaptanCluster.builder();
+        var enabled = Stream.of(names.split(",")).map(String::strip).toList();
+        if (names.equals("true") || enabled.contains(SimulatedNodesComponent.NAME)) {
+            builder.simulatedNodes(1);
         }
-        return value.equals("true");
+        return switch (names) {
+            case "true" -> builder;
+            case "", "false" -> builder.enableOnly();
+            default -> builder.enableOnly(enabled);
+        };
     }
 
-    private static void start(ApiServerFlags flags, boolean controllers) {
+    private static void start(ApiServerFlags flags, ClusterBuilder components) {
         if (!flags.unsupported.isEmpty()) {
             System.err.println(
                     "kube-apiserver (Kaptan): ignoring unsupported flags: "
@@ -47,10 +58,9 @@ public final class EnvtestApiServer {
         var listener =
                 HttpListener.https(
                         new ListenAddress(flags.bindAddress, flags.securePort), flags.tls());
-        var cluster = new TestCluster(flags::settings);
-        if (controllers) {
-            cluster.enableComponents(1, Set.of());
-        }
-        listener.start(cluster.handler(flags.clientCertificates(), flags.anonymous));
+        var backend =
+                new InMemoryBackend(new AdvanceableClock(), flags::settings, Instrumentation.NONE);
+        components.backend(backend).start();
+        listener.start(backend.handler(flags.clientCertificates(), flags.anonymous));
     }
 }

@@ -1,6 +1,9 @@
 package dev.kaptan.cluster;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
+import dev.kaptan.api.engine.ServedApis;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.component.Backend;
 import dev.kaptan.cluster.component.Component;
 import dev.kaptan.cluster.component.ComponentClients;
@@ -9,6 +12,9 @@ import dev.kaptan.cluster.component.ControllerManagerComponent;
 import dev.kaptan.cluster.component.SchedulerComponent;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.cluster.memory.AdvanceableClock;
+import dev.kaptan.cluster.memory.InMemoryBackend;
+import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.admission.AdmissionPlugin;
@@ -25,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The settings of a {@link KaptanCluster}. Unless told otherwise, the cluster keeps its state in
@@ -32,17 +39,72 @@ import java.util.Set;
  */
 public final class ClusterBuilder {
 
+    /** The controllers that need no workload API. */
+    private static final Set<String> GENERIC_CONTROLLERS =
+            Set.of(
+                    "garbage-collector-controller",
+                    "namespace-controller",
+                    "serviceaccount-controller",
+                    "clusterrole-aggregation-controller");
+
+    /** What the Service {@code kubernetes} advertises if no port is set. */
+    private static final int DEFAULT_PORT = 6443;
+
     private final List<Plugin> plugins = new ArrayList<>();
     private final Set<String> disabled = new LinkedHashSet<>();
     private @Nullable Set<String> only;
     private @Nullable Backend backend;
-    private int simulatedNodes;
+    private @Nullable Integer simulatedNodes;
+    private KubernetesRelease release = KubernetesRelease.DEFAULT;
+    private int port;
+    private boolean customResourcesOnly;
 
     ClusterBuilder() {}
 
+    /** Keeps all objects in the heap, until the cluster is closed. This is the default. */
+    public ClusterBuilder inMemory() {
+        backend = null;
+        return this;
+    }
+
+    /**
+     * Serves the API of another Kubernetes release than the newest.
+     *
+     * @param version such as {@code 1.34}
+     * @throws IllegalArgumentException if Kaptan does not serve that release
+     */
+    public ClusterBuilder kubernetesVersion(String version) {
+        release = KubernetesRelease.parse(version);
+        return this;
+    }
+
+    /**
+     * Serves HTTPS on a port of 127.0.0.1. Without one, the cluster opens a free port when {@link
+     * KaptanCluster#kubeconfig} is first called.
+     *
+     * @param number 1 to 65535
+     */
+    public ClusterBuilder port(int number) {
+        if (number < 1 || number > 65535) {
+            throw new IllegalArgumentException("the port must be 1 to 65535, not " + number);
+        }
+        port = number;
+        return this;
+    }
+
+    /**
+     * Serves no Pods, Nodes, Services or other workload APIs, like upstream's generic control plane
+     * (KEP-4080). What remains are CRDs and what they need: Namespaces, ConfigMaps, Secrets,
+     * ServiceAccounts, Events, Leases, RBAC, admission and flow control, with their controllers.
+     */
+    public ClusterBuilder customResourcesOnly() {
+        customResourcesOnly = true;
+        return this;
+    }
+
     /**
      * Runs the cluster on another store, API server and nodes. This is how the presets differ;
-     * {@link Backend} is internal and may change in any release.
+     * {@link Backend} is internal and may change in any release. It has its own version and ports.
      */
     public ClusterBuilder backend(Backend other) {
         backend = other;
@@ -145,10 +207,39 @@ public final class ClusterBuilder {
         var added = Plugins.of(plugins);
         ComponentSelection.requireKnown(disabled, added);
         ComponentSelection.requireKnown(Objects.requireNonNullElse(only, Set.of()), added);
-        var selection = new ComponentSelection(only, Set.copyOf(disabled));
-        var chosen = Objects.requireNonNull(backend);
+        var selection =
+                new ComponentSelection(
+                        customResourcesOnly ? genericControllers() : only, Set.copyOf(disabled));
+        var chosen = backend == null ? inMemoryBackend() : backend;
         return new KaptanCluster(
                 chosen, selection, components(chosen, selection, selection.enabled(added)));
+    }
+
+    private Set<String> genericControllers() {
+        if (backend != null
+                || simulatedNodes != null
+                || (only != null && !GENERIC_CONTROLLERS.containsAll(only))) {
+            throw new IllegalArgumentException(
+                    "a cluster for custom resources only runs in memory, has no nodes, and no"
+                            + " controllers but "
+                            + String.join(", ", new TreeSet<>(GENERIC_CONTROLLERS)));
+        }
+        return Objects.requireNonNullElse(only, GENERIC_CONTROLLERS);
+    }
+
+    private Backend inMemoryBackend() {
+        var served =
+                new ServedApis(release, customResourcesOnly ? ServedApis::isGeneric : kind -> true);
+        var memory =
+                new InMemoryBackend(
+                        new AdvanceableClock(),
+                        clock ->
+                                InMemoryServerSettings.of(
+                                                clock, port == 0 ? DEFAULT_PORT : port, true)
+                                        .with(served),
+                        Instrumentation.NONE);
+        memory.listenOn(port);
+        return memory;
     }
 
     /** Returns the components, each after those that it depends on. */
@@ -158,9 +249,7 @@ public final class ClusterBuilder {
         var components = new ArrayList<>(chosen.apiServer(enabled));
         components.add(clients);
         if (selection.needsControllerManager(enabled)) {
-            components.add(
-                    new ControllerManagerComponent(
-                            chosen, clients, selection.disabledControllers(), enabled));
+            components.add(new ControllerManagerComponent(chosen, clients, selection, enabled));
         }
         if (selection.runs(SchedulerComponent.NAME)) {
             components.add(new SchedulerComponent(chosen, clients, enabled));
@@ -169,7 +258,7 @@ public final class ClusterBuilder {
         if (kubelets) {
             components.addAll(chosen.nodeAgents(clients));
         }
-        if (simulatedNodes > 0) {
+        if (simulatedNodes != null) {
             components.add(chosen.simulatedNodes(clients, simulatedNodes, kubelets));
         }
         return components;

@@ -159,7 +159,10 @@ public final class KaptanCluster implements AutoCloseable {
     /**
      * Returns a kubeconfig with the administrator's credentials, for kubectl and other processes.
      *
-     * @throws IOException if the API server cannot listen on its port
+     * <p>A cluster in memory starts to listen on a free loopback port for them, unless it has a
+     * port.
+     *
+     * @throws IOException if the kubeconfig cannot be read
      */
     public String kubeconfig() throws IOException {
         return backend.kubeconfig();
@@ -168,7 +171,8 @@ public final class KaptanCluster implements AutoCloseable {
     /** Stops all components, the API server last. */
     @Override
     public void close() {
-        try (components) {
+        try (backend;
+                components) {
             synchronized (this) {
                 if (client != null) {
                     client.close();

@@ -3,6 +3,7 @@ package dev.kaptan.testcluster;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
 
@@ -20,13 +21,16 @@ public final class JunitClusterProvider implements ClusterProvider {
                 kubernetesVersion.isEmpty()
                         ? KubernetesRelease.DEFAULT
                         : KubernetesRelease.parse(kubernetesVersion);
-        ClusterComponents.requireKnown(disabled);
+        var builder = KaptanCluster.builder().simulatedNodes(nodes).disable(disabled);
         var listener = HttpListener.onLoopback();
         try {
             var cluster =
-                    new TestCluster(clock ->
-                            InMemoryServerSettings.of(clock, listener.port(), rbac).with(release));
-            cluster.enableComponents(nodes, disabled);
+                    new TestCluster(
+                            clock ->
+                                    InMemoryServerSettings.of(clock, listener.port(), rbac)
+                                            .with(release),
+                            builder);
+            cluster.enableComponents();
             return new JunitCluster(cluster, listener, defaultClients);
         } catch (RuntimeException | Error failure) {
             listener.close();

@@ -1,25 +1,24 @@
 package dev.kaptan.testcluster;
 
+import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
-import dev.kaptan.api.engine.server.HandlerChain;
-import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
-import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
+import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
-import dev.kaptan.api.engine.server.inprocess.InProcessAdapter;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.cluster.ClusterBuilder;
+import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.memory.AdvanceableClock;
+import dev.kaptan.cluster.memory.InMemoryBackend;
+import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.service.CpuQuota;
-import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.gateway.ClusterGateway;
-import dev.kaptan.testcluster.gateway.WatchRelay;
 import dev.kaptan.testcluster.node.ContainerRules;
-import dev.kaptan.testcluster.node.SimulatedKubeletApi;
-import dev.kaptan.testcluster.time.AdvanceableClock;
 import dev.kaptan.testcluster.timeline.RecordingStore;
 import dev.kaptan.testcluster.timeline.Timeline;
 
@@ -31,88 +30,91 @@ import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * An in-memory API server, and optionally its controllers, scheduler and simulated nodes.
+ * The preset of {@code @KaptanTest}: a cluster in memory with a timeline, faults and scripted
+ * containers. Its controllers, scheduler and nodes start when a request first needs them.
  * Thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
 
     private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(1);
     private static final Duration START_TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(30));
-    private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(5);
     private static final Duration FAST_FORWARD_STEP = Duration.ofMillis(100);
     private static final List<String> WAITING_FOR_TIMERS = List.of("retry timers");
     private static final String JSON = "application/json";
 
-    final AdvanceableClock clock;
-    final Timeline timeline;
-    final RecordingStore store;
-    final RoutedWebhookCaller webhooks = new RoutedWebhookCaller();
+    final AdvanceableClock clock = new AdvanceableClock();
+    final Timeline timeline = new Timeline(clock);
+    final WebhookRoutes webhooks = new WebhookRoutes();
     final ContainerRules containerRules = new ContainerRules();
+    final RecordingStore store;
     final ClusterGateway gateway;
 
-    private final InMemoryKeyValueStore memory;
-    private final InMemoryApiServer server;
-    private final SimulatedKubeletApi kubelets;
-    private final InProcessAdapter transport = new InProcessAdapter();
-    private volatile @Nullable Supplier<ClusterComponents> componentFactory;
+    private final InMemoryBackend backend;
+    private final KaptanCluster cluster;
+    private volatile boolean startsOnDemand;
 
     /** Completes when the components have done their initial work; null until they are needed. */
-    private volatile @Nullable CompletableFuture<ClusterComponents> components;
+    private volatile @Nullable CompletableFuture<Void> components;
 
     private volatile boolean namespaceTerminating;
-    private boolean closed;
 
     /**
      * Starts the API server and waits until it is ready.
      *
      * @param settings returns the server's settings, given the cluster's clock
+     * @param builder has the nodes and the selection of components
+     * @throws IllegalArgumentException if it names a component that does not exist
      */
-    public TestCluster(Function<Clock, InMemoryServerSettings> settings) {
-        CarrierStarvationGuard.start();
-        clock = new AdvanceableClock();
-        timeline = new Timeline(clock);
-        memory = new InMemoryKeyValueStore(clock);
-        BootstrapObjectCache.copyTo(memory);
-        store = new RecordingStore(memory, timeline);
-        server = new InMemoryApiServer(settings.apply(clock), store, webhooks);
-        BootstrapObjectCache.fillFrom(memory);
-        gateway = new ClusterGateway(server, store, timeline, this::prepareFor);
-
-        kubelets = new SimulatedKubeletApi(this::nodes, containerRules, clock);
-        compactLater();
+    public TestCluster(Function<Clock, InMemoryServerSettings> settings, ClusterBuilder builder) {
+        backend = new InMemoryBackend(clock, settings, new Recording());
+        store = new RecordingStore(backend.store(), timeline);
+        gateway = new ClusterGateway(backend::server, store, timeline, this::prepareFor);
+        try {
+            cluster = builder.backend(backend).build();
+        } catch (IllegalArgumentException e) {
+            backend.close();
+            throw e;
+        }
+        cluster.start(KaptanCluster.API_SERVER);
     }
 
-    /** Discards old revisions, as kube-apiserver does. */
-    private void compactLater() {
-        long revision = memory.currentRevision();
-        clock.after(
-                COMPACTION_INTERVAL,
-                () -> {
-                    memory.compact(revision);
-                    compactLater();
-                });
+    private final class Recording implements Instrumentation {
+
+        @Override
+        public KeyValueStore store(KeyValueStore memory) {
+            return store;
+        }
+
+        @Override
+        public WebhookCaller webhooks(WebhookCaller client) {
+            return webhooks.over(client);
+        }
+
+        @Override
+        public RequestDecorator decorator(String component) {
+            return gateway.decorator(Caller.administrator(component, Caller.Role.COMPONENT));
+        }
+
+        @Override
+        public PodScript script() {
+            return containerRules;
+        }
     }
 
-    /**
-     * Adds the controllers, scheduler and nodes. They start when a request first needs them.
-     *
-     * @param disabled the components that do not run
-     */
-    public void enableComponents(int nodes, Set<String> disabled) {
+    /** Lets requests start the controllers, the scheduler and the nodes from now on. */
+    public void enableComponents() {
         createDefaultServiceAccount("default");
-        componentFactory =
-                () -> new ClusterComponents(this::client, nodes, disabled, containerRules, clock);
+        startsOnDemand = true;
     }
 
     private void prepareFor(ApiRequest request) {
         var starting = components;
-        if (componentFactory == null || (starting != null && starting.isDone())) {
+        if (!startsOnDemand || (starting != null && starting.isDone())) {
             return;
         }
         switch (ComponentDemand.of(request)) {
@@ -122,24 +124,11 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private synchronized CompletableFuture<ClusterComponents> startComponents() {
-        var factory = componentFactory;
+    private synchronized CompletableFuture<Void> startComponents() {
         if (components == null) {
-            if (factory == null || closed) {
-                throw SimulatedKubeletApi.unsupported("no nodes are running");
-            }
             components =
-                    CompletableFuture.supplyAsync(
-                            () -> {
-                                var started = factory.get();
-                                poll(
-                                        () ->
-                                                started.isPastListing()
-                                                        ? started.busy()
-                                                        : List.of("informers"),
-                                        START_TIMEOUT);
-                                return started;
-                            },
+                    CompletableFuture.runAsync(
+                            () -> poll(cluster.start()::busy, START_TIMEOUT),
                             task ->
                                     Thread.ofPlatform()
                                             .daemon()
@@ -154,33 +143,19 @@ public final class TestCluster implements AutoCloseable {
         return components != null;
     }
 
-    private ClusterComponents components() {
-        return startComponents().join();
-    }
-
     SimulatedNodes nodes() {
-        return components().nodes();
+        startComponents().join();
+        return backend.nodes();
     }
 
-    /** Returns the handler of a trusted caller's requests. */
+    /** Returns the handler for a trusted client. */
     public RequestHandler handler(Caller caller) {
-        return handler(server.as(caller.user()), caller);
-    }
-
-    /** Returns the handler for clients that present a certificate or a token. */
-    public RequestHandler handler(CertificateAuthenticator certificates, boolean anonymous) {
-        return handler(
-                server.authenticating(certificates, anonymous),
-                Caller.administrator("client", Caller.Role.SETUP));
-    }
-
-    private RequestHandler handler(HandlerChain.Entry entry, Caller caller) {
-        return entry.decoratedBy(gateway.decorator(caller)).forwardingTo(kubelets);
+        return backend.handler(caller.user(), gateway.decorator(caller));
     }
 
     /** Opens an in-process client. It needs no closing once the cluster is closed. */
     public KubernetesClient client(Caller caller) {
-        return KubernetesClientFactory.over(transport.serverOf(handler(caller)), caller.name());
+        return backend.openClient(caller.name(), handler(caller));
     }
 
     /**
@@ -261,47 +236,29 @@ public final class TestCluster implements AutoCloseable {
      * and timers. Two scans in that order, with no request in between, cannot both miss it.
      */
     List<String> busy() {
-        long activity = activity();
+        long activity = backend.activity();
         var busy = scan();
         if (busy.isEmpty()) {
             busy = scan();
         }
-        return busy.isEmpty() && activity != activity() ? List.of("requests") : busy;
-    }
-
-    private long activity() {
-        return memory.currentRevision() + transport.requests();
+        return busy.isEmpty() && activity != backend.activity() ? List.of("requests") : busy;
     }
 
     private List<String> scan() {
         if (!hasComponents()) {
-            return memory.isIdle() ? List.of() : List.of("watch caches");
+            return backend.isStoreIdle() ? List.of() : List.of("watch caches");
         }
-        var running = components();
-        if (!running.isPastListing() || !memory.isIdle() || !transport.isIdle()) {
+        startComponents().join();
+        if (!backend.isStoreIdle() || !backend.areWatchesIdle()) {
             return List.of("informers");
         }
-        var busy = running.busy();
+        var busy = cluster.busy();
         return busy.isEmpty() && !clock.isIdle() ? WAITING_FOR_TIMERS : busy;
     }
 
     /** Ends all requests, including watches, and discards all data. */
     @Override
     public void close() {
-        synchronized (this) {
-            closed = true;
-        }
-        gateway.watches().matching(any -> true).forEach(WatchRelay::drop);
-        try {
-            if (hasComponents()) {
-                components().close();
-            }
-        } finally {
-            transport.close();
-            server.close();
-            webhooks.close();
-            store.close();
-            clock.close();
-        }
+        cluster.close();
     }
 }

@@ -1,8 +1,7 @@
 package dev.kaptan.architecture;
 
-import static org.assertj.core.api.Assertions.within;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,7 +110,9 @@ class DocumentsTest {
                 .allSatisfy(page -> assertThat(SourceTree.ROOT.resolve(page)).exists());
     }
 
-    /** The two columns before a column of ratios are Kaptan's and the other result, in any order. */
+    /**
+     * The two columns before a column of ratios are Kaptan's and the other result, in any order.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/reference/performance.md"})
     void everyRatioFollowsFromItsRow(String page) throws IOException {
@@ -126,7 +127,11 @@ class DocumentsTest {
                 double quotient = number(cells.get(ratio - 1)) / number(cells.get(ratio - 2));
                 assertThat(number(cells.get(ratio)))
                         .as(line)
-                        .isCloseTo(header.get(ratio - 2).startsWith("Kaptan") ? 1 / quotient : quotient, within(0.0051));
+                        .isCloseTo(
+                                header.get(ratio - 2).startsWith("Kaptan")
+                                        ? 1 / quotient
+                                        : quotient,
+                                within(0.0051));
                 checked++;
             }
         }

@@ -1,5 +1,7 @@
 package dev.kaptan.benchmarks;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +32,10 @@ public final class MeasurementSample {
         return of(rounds.stream().mapToDouble(metric).toArray());
     }
 
-    /** Returns the ratios of paired rounds. Its median is the quotient of the two medians, so that a reader can check it. */
+    /**
+     * Returns the ratios of paired rounds. Its median is the quotient of the two medians, so that a
+     * reader can check it.
+     */
     public static <T> MeasurementSample ofRatios(
             List<T> own, List<T> others, ToDoubleFunction<T> metric) {
         var ratios = new double[own.size()];
@@ -38,8 +43,8 @@ public final class MeasurementSample {
                 ratios,
                 i -> metric.applyAsDouble(own.get(i)) / metric.applyAsDouble(others.get(i)));
         var sample = of(ratios);
-sample.ratioOfMedians = of(own, metric).median() / of(others, metric).median();
-return sample;
+        sample.ratioOfMedians = of(own, metric).median() / of(others, metric).median();
+        return sample;
     }
 
     public double median() {

@@ -3,6 +3,7 @@ package dev.kaptan.differential;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.testcluster.TestCluster;
 import dev.kaptan.testcluster.gateway.Caller;
 
@@ -13,9 +14,12 @@ import dev.kaptan.testcluster.gateway.Caller;
 public final class KaptanControlPlane implements AutoCloseable {
     private final HttpListener listener = HttpListener.onLoopback();
     private final TestCluster cluster =
-            new TestCluster(clock ->
-                    InMemoryServerSettings.of(clock, listener.port(), true)
-                            .with(KubernetesRelease.V1_34));
+            new TestCluster(
+                    clock ->
+                            InMemoryServerSettings.of(clock, listener.port(), true)
+                                    .with(KubernetesRelease.V1_34),
+                    // Upstream has no counterpart of this controller.
+                    KaptanCluster.builder().disable("default-storageclass-controller"));
     private final ApiClient client = new ApiClient(url(), "");
 
     /** Starts the API server without controllers. */

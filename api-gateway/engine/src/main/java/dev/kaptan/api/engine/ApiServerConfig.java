@@ -8,7 +8,6 @@ import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
-import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
@@ -36,7 +35,7 @@ import java.util.random.RandomGenerator;
  * @param usage reads resource usage from nodes
  * @param components reads the health of the other components
  * @param extensions connects to the servers behind APIServices
- * @param release the Kubernetes release whose API is served
+ * @param apis the built-in APIs that are served
  * @param plugins the added admission plugins, authenticators and authorizers, and the controllers
  *     that get a ClusterRole
  */
@@ -58,7 +57,7 @@ public record ApiServerConfig(
         KubeletStatsReader usage,
         ComponentHealthReader components,
         AggregationConfig extensions,
-        KubernetesRelease release,
+        ServedApis apis,
         Plugins plugins) {
 
     public ApiServerConfig {

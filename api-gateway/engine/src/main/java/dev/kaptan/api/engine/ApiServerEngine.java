@@ -120,6 +120,7 @@ final class ApiServerEngine implements ApiServer {
     /** The built-in resources, which never change. The fields below are built from them. */
     private final ServedResources resources;
 
+    private final DisabledKinds disabledKinds;
     private final HealthCheckRunner health;
     private final NonResourceHandler documents;
     private final WatchHandler watches;
@@ -145,8 +146,11 @@ final class ApiServerEngine implements ApiServer {
         this.config = config;
         this.registry =
                 new ResourceRegistry(
-                        builtInKinds(config.release()), config.store(), config.storedValues());
+                        builtInKinds(config.apis().release()),
+                        config.store(),
+                        config.storedValues());
         this.resources = registry.current();
+        this.disabledKinds = new DisabledKinds(resources.kinds(), config.apis());
         this.health =
                 new HealthCheckRunner(config.store(), config.storedValues(), resources::unsynced);
         this.roles = new RbacAuthorizer(resources);
@@ -171,7 +175,7 @@ final class ApiServerEngine implements ApiServer {
         var admission = admission();
         var pipeline =
                 new WritePipeline(
-                        config.release(),
+                        config.apis().release(),
                         new PermissionChecker(authorizer),
                         admission,
                         services,
@@ -196,7 +200,7 @@ final class ApiServerEngine implements ApiServer {
                         registry, pipeline, deletion, config.extensions().caller(), config.clock());
         this.documents =
                 new NonResourceHandler(
-                        () -> registry.current().kinds(),
+                        () -> disabledKinds.removeFrom(registry.current().kinds()),
                         aggregation::versions,
                         health,
                         config.advertiseAddress() + ":" + config.advertisePort());
@@ -376,6 +380,7 @@ final class ApiServerEngine implements ApiServer {
             if (remote != null) {
                 return remote;
             }
+            disabledKinds.requireEnabled(request.info());
             awaitCrds(request.info());
             return request.info().resourceRequest()
                     ? requests.serve(request)

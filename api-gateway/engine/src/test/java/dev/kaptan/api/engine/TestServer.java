@@ -199,7 +199,7 @@ final class TestServer implements AutoCloseable {
                                 usage,
                                 TestServer::components,
                                 extensions,
-                                release,
+                                ServedApis.all(release),
                                 plugins));
         awaitReadiness();
     }

@@ -18,7 +18,7 @@ import java.util.List;
  * What differs between the presets of a cluster: where its state is stored, how clients reach the
  * API server, and how Pods run. The builder adds the controllers and the scheduler.
  */
-public interface Backend {
+public interface Backend extends AutoCloseable {
 
     /** The name of the component that serves the API. */
     String API_SERVER = "api-gateway";
@@ -67,4 +67,8 @@ public interface Backend {
 
     /** Creates the work queues of a component, on this backend's timers. The caller closes them. */
     ControllerFactory workQueues(ComponentIdentity component, MeterRegistry meters);
+
+    /** Releases what outlives the components, after they have stopped. */
+    @Override
+    default void close() {}
 }

@@ -64,7 +64,7 @@ public record ComponentSelection(@Nullable Set<String> only, Set<String> disable
     }
 
     /** Returns the built-in controllers that do not run. */
-    public Set<String> disabledControllers() {
+    Set<String> disabledControllers() {
         return ControllerManager.controllerNames().stream()
                 .filter(name -> !runs(name))
                 .collect(Collectors.toSet());
@@ -74,7 +74,10 @@ public record ComponentSelection(@Nullable Set<String> only, Set<String> disable
     public boolean needsControllerManager(Plugins plugins) {
         return !disabled.contains(ControllerManagerComponent.NAME)
                 && (only == null
-                        || ControllerManager.controllerNames().stream().anyMatch(this::runs)
+                        || only.stream()
+                                .anyMatch(name ->
+                                        !name.equals(SchedulerComponent.NAME)
+                                                && !name.equals(SimulatedNodesComponent.NAME))
                         || !enabled(plugins).ofType(ControllerPlugin.class).isEmpty());
     }
 }

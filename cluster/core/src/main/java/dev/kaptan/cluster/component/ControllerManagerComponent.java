@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /** Runs the built-in controllers and those of plugins. */
 public final class ControllerManagerComponent implements Component {
@@ -21,18 +20,18 @@ public final class ControllerManagerComponent implements Component {
 
     private final Backend backend;
     private final ComponentClients clients;
-    private final Set<String> disabled;
+    private final ComponentSelection selection;
     private final Plugins plugins;
     private volatile @Nullable Running running;
 
-    /**
-     * @param disabled controllers that do not run, in addition to those that the backend turns off
-     */
     public ControllerManagerComponent(
-            Backend backend, ComponentClients clients, Set<String> disabled, Plugins plugins) {
+            Backend backend,
+            ComponentClients clients,
+            ComponentSelection selection,
+            Plugins plugins) {
         this.backend = backend;
         this.clients = clients;
-        this.disabled = disabled;
+        this.selection = selection;
         this.plugins = plugins;
     }
 
@@ -49,7 +48,9 @@ public final class ControllerManagerComponent implements Component {
         var manager =
                 stop.own(
                         new ControllerManager(
-                                setup.settings().without(disabled).with(plugins),
+                                setup.settings()
+                                        .without(selection.disabledControllers())
+                                        .with(plugins),
                                 setup.election(),
                                 connection.client(),
                                 connection::newInformers,

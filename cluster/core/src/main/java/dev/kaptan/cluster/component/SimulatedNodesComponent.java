@@ -71,15 +71,10 @@ public final class SimulatedNodesComponent implements Component {
         running = new Running(nodes, informers, connection);
     }
 
-    /**
-     * @throws IllegalStateException if the component has not started
-     */
-    public SimulatedNodes nodes() {
+    /** Returns the nodes, or null if they have not started. */
+    public @Nullable SimulatedNodes nodes() {
         var current = running;
-        if (current == null) {
-            throw new IllegalStateException("no nodes are running");
-        }
-        return current.nodes();
+        return current == null ? null : current.nodes();
     }
 
     @Override

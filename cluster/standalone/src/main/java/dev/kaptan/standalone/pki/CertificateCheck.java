@@ -1,5 +1,8 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.cluster.pki.CertificateAuthority;
+import dev.kaptan.cluster.pki.CertificateProfile;
+
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

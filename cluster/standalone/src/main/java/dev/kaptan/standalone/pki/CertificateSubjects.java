@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.cluster.pki.CertificateProfile;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

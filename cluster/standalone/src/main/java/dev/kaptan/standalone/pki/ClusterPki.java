@@ -1,5 +1,9 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.cluster.pki.CertificateAuthority;
+import dev.kaptan.cluster.pki.CertificateProfile;
+import dev.kaptan.cluster.pki.Kubeconfig;
+import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;

@@ -1,6 +1,9 @@
 package dev.kaptan.standalone.pki;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.cluster.pki.CertificateAuthority;
+import dev.kaptan.cluster.pki.PemEncoder;
+import dev.kaptan.cluster.pki.X509Certificates;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 

@@ -1,7 +1,10 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.cluster.pki.CertificateAuthority;
+import dev.kaptan.cluster.pki.CertificateProfile.KeyType;
+import dev.kaptan.cluster.pki.Kubeconfig;
+import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.pki.CertificateProfile.KeyType;
 
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -120,7 +123,7 @@ public record NodeCredentials(Path directory, String node) {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());
             var der = builder.build(signer).getEncoded();
             return new PendingCertificate(
-                    certificateUsage, keys, PemFiles.encode("CERTIFICATE REQUEST", der));
+                    certificateUsage, keys, PemEncoder.encode("CERTIFICATE REQUEST", der));
         } catch (IOException | OperatorCreationException e) {
             throw new IllegalStateException("cannot create a certificate request for " + node, e);
         }

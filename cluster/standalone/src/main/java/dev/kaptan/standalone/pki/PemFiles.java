@@ -1,8 +1,9 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.cluster.pki.X509Certificates;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -18,20 +19,7 @@ import java.util.Base64;
 /** Reads and encodes PEM files (RFC 7468). */
 final class PemFiles {
 
-    private static final Base64.Encoder LINES =
-            Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
-
     private PemFiles() {}
-
-    static String encode(String type, byte[] der) {
-        return "-----BEGIN "
-                + type
-                + "-----\n"
-                + LINES.encodeToString(der)
-                + "\n-----END "
-                + type
-                + "-----\n";
-    }
 
     static X509Certificate readCertificate(Path file) throws IOException {
         try {

@@ -2,6 +2,8 @@ package dev.kaptan.standalone.pki;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.cluster.pki.CertificateAuthority;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

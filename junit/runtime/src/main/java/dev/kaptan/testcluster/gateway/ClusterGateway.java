@@ -7,7 +7,6 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.testcluster.node.SimulatedKubeletApi;
 import dev.kaptan.testcluster.timeline.Author;
 import dev.kaptan.testcluster.timeline.RecordingStore;
 import dev.kaptan.testcluster.timeline.Timeline;
@@ -24,7 +23,7 @@ public final class ClusterGateway {
 
     private static final String CONTROLLER_PREFIX = "system:serviceaccount:kube-system:";
 
-    private final InMemoryApiServer server;
+    private final Supplier<InMemoryApiServer> server;
     private final RecordingStore store;
     private final Timeline timeline;
     private final Consumer<ApiRequest> preparation;
@@ -35,7 +34,7 @@ public final class ClusterGateway {
      * @param preparation runs before each request that is not from a component
      */
     public ClusterGateway(
-            InMemoryApiServer server,
+            Supplier<InMemoryApiServer> server,
             RecordingStore store,
             Timeline timeline,
             Consumer<ApiRequest> preparation) {
@@ -82,7 +81,7 @@ public final class ClusterGateway {
             preparation.accept(request);
         }
         if (caller.role() != Caller.Role.CLIENT) {
-            return execute(request, author, server);
+            return store.as(author, server);
         }
         var intercepted = new ClientRequest(caller, request, author);
         return caller.interceptor().intercept(intercepted, () -> proceed(intercepted, 0, server));
@@ -96,7 +95,7 @@ public final class ClusterGateway {
                     .intercept(request, () -> proceed(request, next + 1, server));
         }
         try {
-            var response = execute(request.request(), request.author(), server);
+            var response = store.as(request.author(), server);
             return response instanceof ApiResponse.Watch watch
                     ? new ApiResponse.Watch(watch.contentType(), watches.open(request, watch))
                     : response;
@@ -111,16 +110,6 @@ public final class ClusterGateway {
         }
     }
 
-    private ApiResponse execute(ApiRequest request, Author author, Supplier<ApiResponse> server) {
-        return switch (store.as(author, server)) {
-            case ApiResponse.Proxy target -> SimulatedKubeletApi.proxy(target, request.method());
-            case ApiResponse.ExtensionServer target ->
-                    throw SimulatedKubeletApi.unsupported(
-                            "extension API servers cannot be reached");
-            case ApiResponse other -> other;
-        };
-    }
-
     /**
      * Sends a JSON request on behalf of the JUnit extension.
      *
@@ -130,6 +119,6 @@ public final class ClusterGateway {
         var verb = RequestInfoFactory.parse(method, path, QueryParameters.NONE).verb();
         store.as(
                 new Author("kaptan", false, verb),
-                () -> server.send(method, path, contentType, json));
+                () -> server.get().send(method, path, contentType, json));
     }
 }

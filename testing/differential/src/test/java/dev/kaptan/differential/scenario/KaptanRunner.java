@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -24,9 +23,9 @@ final class KaptanRunner implements AutoCloseable {
     private final KaptanControlPlane kaptan = new KaptanControlPlane();
     private final ReentrantLock lock = new ReentrantLock(true);
 
-    /** Starts the controllers and the scheduler, without what upstream has no counterpart of. */
+    /** Starts the controllers and the scheduler. */
     KaptanRunner() {
-        kaptan.cluster().enableComponents(0, Set.of("kubelet", "default-storageclass-controller"));
+        kaptan.cluster().enableComponents();
     }
 
     /** Returns the observation after each step. */

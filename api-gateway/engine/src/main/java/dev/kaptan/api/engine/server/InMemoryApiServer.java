@@ -70,7 +70,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                 given == null
                         ? CompletableFuture.supplyAsync(InMemoryApiServer::generateKeys)
                         : CompletableFuture.completedFuture(given);
-        BuiltInKinds.kinds(settings.release());
+        BuiltInKinds.kinds(settings.apis().release());
         engine = ApiServer.start(config(settings, store, webhooks, keys.join()));
         tokens = new CredentialAuthenticator(CertificateAuthenticator.NONE, engine.tokens());
         chain =
@@ -110,7 +110,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                 KubeletStatsReader.NONE,
                 ComponentHealthReader.NONE,
                 AggregationConfig.NONE,
-                settings.release(),
+                settings.apis(),
                 settings.plugins());
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.server;
 
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.plugin.Plugins;
@@ -23,7 +24,7 @@ public record InMemoryServerSettings(
         String serviceCidr,
         AdmissionConfig admission,
         @Nullable ServiceAccountKeys serviceAccounts,
-        KubernetesRelease release,
+        ServedApis apis,
         Plugins plugins) {
 
     /** Returns settings with the default Service CIDR and admission plugins. */
@@ -35,12 +36,17 @@ public record InMemoryServerSettings(
                 "10.96.0.0/16",
                 AdmissionConfig.BUILT_IN,
                 null,
-                KubernetesRelease.DEFAULT,
+                ServedApis.all(KubernetesRelease.DEFAULT),
                 Plugins.NONE);
     }
 
     /** Returns these settings for a server of another Kubernetes release. */
     public InMemoryServerSettings with(KubernetesRelease other) {
+        return with(ServedApis.all(other));
+    }
+
+    /** Returns these settings for a server of other APIs. */
+    public InMemoryServerSettings with(ServedApis other) {
         return new InMemoryServerSettings(
                 clock, port, rbac, serviceCidr, admission, serviceAccounts, other, plugins);
     }
@@ -48,6 +54,6 @@ public record InMemoryServerSettings(
     /** Returns these settings with other added plugins. */
     public InMemoryServerSettings with(Plugins other) {
         return new InMemoryServerSettings(
-                clock, port, rbac, serviceCidr, admission, serviceAccounts, release, other);
+                clock, port, rbac, serviceCidr, admission, serviceAccounts, apis, other);
     }
 }

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster;
+package dev.kaptan.cluster.memory;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
 

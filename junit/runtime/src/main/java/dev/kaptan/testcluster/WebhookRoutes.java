@@ -1,7 +1,6 @@
 package dev.kaptan.testcluster;
 
 import dev.kaptan.api.engine.webhook.WebhookCaller;
-import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.junit.internal.Registration;
 
 import org.jspecify.annotations.Nullable;
@@ -11,10 +10,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Calls webhooks, and sends the calls for some Services to servers of the test. Thread-safe. */
-final class RoutedWebhookCaller implements WebhookCaller, AutoCloseable {
+/** Sends the webhook calls for some Services to servers of the test. Thread-safe. */
+final class WebhookRoutes {
 
-    private final WebhookClient client = new WebhookClient();
     private final Map<String, URI> routes = new ConcurrentHashMap<>();
 
     Registration add(String namespace, String service, URI target) {
@@ -28,18 +26,18 @@ final class RoutedWebhookCaller implements WebhookCaller, AutoCloseable {
         return () -> routes.remove(key, origin);
     }
 
-    @Override
-    public @Nullable URI route(String namespace, String service) {
-        return routes.get(namespace + "/" + service);
-    }
+    /** Returns a caller that follows these routes. */
+    WebhookCaller over(WebhookCaller client) {
+        return new WebhookCaller() {
+            @Override
+            public @Nullable URI route(String namespace, String service) {
+                return routes.get(namespace + "/" + service);
+            }
 
-    @Override
-    public byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout) {
-        return client.post(endpoint, json, timeout);
-    }
-
-    @Override
-    public void close() {
-        client.close();
+            @Override
+            public byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout) {
+                return client.post(endpoint, json, timeout);
+            }
+        };
     }
 }

@@ -1,6 +1,6 @@
-package dev.kaptan.standalone.pki;
+package dev.kaptan.cluster.pki;
 
-import dev.kaptan.standalone.pki.CertificateProfile.Usage;
+import dev.kaptan.cluster.pki.CertificateProfile.Usage;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -43,7 +43,7 @@ import java.util.List;
  * Builds and signs certificates. It is separate from the CA, so that a restart loads little of
  * Bouncy Castle, whose signed jars cannot be in the AOT cache.
  */
-final class X509Certificates {
+public final class X509Certificates {
 
     /** How far certificates are backdated, to allow for clock skew. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
@@ -52,13 +52,13 @@ final class X509Certificates {
 
     private X509Certificates() {}
 
-    static X509Certificate selfSigned(String commonName, KeyPair pair, Instant now) {
+    public static X509Certificate selfSigned(String commonName, KeyPair pair, Instant now) {
         var subject = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, commonName).build();
         return selfSigned(subject, pair, now);
     }
 
     /** Returns a new certificate for a self-signed CA's name and key. */
-    static X509Certificate renewed(CertificateAuthority authority, Instant now) {
+    public static X509Certificate renewed(CertificateAuthority authority, Instant now) {
         var old = authority.certificate();
         return selfSigned(
                 X500Name.getInstance(old.getSubjectX500Principal().getEncoded()),
@@ -163,7 +163,7 @@ final class X509Certificates {
     }
 
     /** Computes the public key of a P-256 private key. */
-    static PublicKey publicKeyOf(ECPrivateKey key) throws GeneralSecurityException {
+    public static PublicKey publicKeyOf(ECPrivateKey key) throws GeneralSecurityException {
         var curve = ECNamedCurveTable.getByName("secp256r1");
         if (!curve.getN().equals(key.getParams().getOrder())) {
             throw new InvalidKeyException("the curve is not P-256");

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.node;
+package dev.kaptan.cluster.memory;
 
 import dev.kaptan.agent.lookup.ContainerLookup;
 import dev.kaptan.agent.lookup.PodOrContainerLookupException;
@@ -39,10 +39,9 @@ import java.util.regex.Pattern;
  * throw an {@link ApiException} with a 4xx status for what cannot be simulated, which clients do
  * not retry.
  *
- * @param nodes waits until the nodes have started
+ * @param nodes returns the nodes that run
  */
-public record SimulatedKubeletApi(
-        Supplier<SimulatedNodes> nodes, PodScript script, InstantSource clock)
+record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, InstantSource clock)
         implements BackendForwarder {
 
     private static final Pattern DIRECTORY =
@@ -177,8 +176,18 @@ public record SimulatedKubeletApi(
         }
     }
 
+    /** Returns the response to a request that a real API server might have forwarded. */
+    static ApiResponse respondTo(ApiResponse response, String method) {
+        return switch (response) {
+            case ApiResponse.Proxy target -> proxy(target, method);
+            case ApiResponse.ExtensionServer target ->
+                    throw unsupported("extension API servers cannot be reached");
+            case ApiResponse other -> other;
+        };
+    }
+
     /** Confirms the provisioner's requests for volume directories, without creating any. */
-    public static ApiResponse.Document proxy(ApiResponse.Proxy target, String method) {
+    private static ApiResponse.Document proxy(ApiResponse.Proxy target, String method) {
         var path = DIRECTORY.matcher(target.path());
         if (target.nodeName() == null || !path.matches()) {
             throw unsupported("there is no server to proxy to");
@@ -195,7 +204,7 @@ public record SimulatedKubeletApi(
                 Map.of());
     }
 
-    public static ApiException unsupported(String why) {
+    static ApiException unsupported(String why) {
         return ApiException.badRequest("Pods are simulated in this cluster: " + why);
     }
 }

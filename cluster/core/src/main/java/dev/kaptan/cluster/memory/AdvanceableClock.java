@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.time;
+package dev.kaptan.cluster.memory;
 
 import dev.kaptan.client.workqueue.DelayScheduler;
 

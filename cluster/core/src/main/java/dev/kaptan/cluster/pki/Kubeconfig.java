@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.pki;
+package dev.kaptan.cluster.pki;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -8,7 +8,7 @@ import java.util.Base64;
  * href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig</a>
  * with one cluster, one user and embedded credentials.
  */
-record Kubeconfig(
+public record Kubeconfig(
         String cluster,
         String server,
         String authorityPem,
@@ -16,7 +16,7 @@ record Kubeconfig(
         String certPem,
         String keyPem) {
 
-    String render() {
+    public String render() {
         return """
         apiVersion: v1
         kind: Config

@@ -1,6 +1,6 @@
-package dev.kaptan.standalone.pki;
+package dev.kaptan.cluster.pki;
 
-import dev.kaptan.standalone.pki.CertificateProfile.KeyType;
+import dev.kaptan.cluster.pki.CertificateProfile.KeyType;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -13,23 +13,23 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** A certificate authority: its certificate and its EC P-256 signing key. */
-record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
+public record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
-    static final Duration CA_VALIDITY = Duration.ofDays(3650);
-    static final Duration LEAF_VALIDITY = Duration.ofDays(365);
+    public static final Duration CA_VALIDITY = Duration.ofDays(3650);
+    public static final Duration LEAF_VALIDITY = Duration.ofDays(365);
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** A certificate with its private key. */
-    record IssuedCertificate(X509Certificate certificate, PrivateKey key) {}
+    public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {}
 
-    IssuedCertificate issue(CertificateProfile profile, Instant now) {
+    public IssuedCertificate issue(CertificateProfile profile, Instant now) {
         var pair = newKeyPair(profile.keyType());
         return new IssuedCertificate(
                 X509Certificates.signedBy(this, profile, pair, now), pair.getPrivate());
     }
 
-    static KeyPair newKeyPair(KeyType type) {
+    public static KeyPair newKeyPair(KeyType type) {
         try {
             var generator = KeyPairGenerator.getInstance(type.name());
             switch (type) {
@@ -43,7 +43,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
     }
 
     /** Generates the key pair of a CA, or the one that signs service account tokens. */
-    static KeyPair signingKey() {
+    public static KeyPair signingKey() {
         return newKeyPair(KeyType.EC);
     }
 }

@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.pki;
+package dev.kaptan.cluster.pki;
 
 import java.util.List;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.Set;
  * @param dnsNames the DNS subject alternative names
  * @param addresses the IP subject alternative names
  */
-record CertificateProfile(
+public record CertificateProfile(
         String commonName,
         List<String> organizations,
         List<String> dnsNames,
@@ -21,7 +21,7 @@ record CertificateProfile(
         Set<Usage> usages,
         KeyType keyType) {
 
-    enum Usage {
+    public enum Usage {
         CLIENT,
         SERVER
     }
@@ -30,12 +30,12 @@ record CertificateProfile(
      * The key algorithm. EC keys are faster to generate, but some client libraries cannot read them
      * in PKCS#8 form, so the certificates that users pass to clients use RSA.
      */
-    enum KeyType {
+    public enum KeyType {
         EC,
         RSA
     }
 
-    CertificateProfile {
+    public CertificateProfile {
         if (commonName.isBlank()) {
             throw new IllegalArgumentException("commonName of a certificate must not be blank");
         }
@@ -46,7 +46,7 @@ record CertificateProfile(
     }
 
     /** Returns the profile of a user's client certificate, with an RSA key for compatibility. */
-    static CertificateProfile client(String user, String... groups) {
+    public static CertificateProfile client(String user, String... groups) {
         return new CertificateProfile(
                 user, List.of(groups), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.RSA);
     }
@@ -55,12 +55,13 @@ record CertificateProfile(
      * Returns the profile of a component's client certificate. It uses an EC key, because a new JVM
      * needs up to a second for each RSA key.
      */
-    static CertificateProfile component(String user, String... groups) {
+    public static CertificateProfile component(String user, String... groups) {
         return new CertificateProfile(
                 user, List.of(groups), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.EC);
     }
 
-    static CertificateProfile server(String name, List<String> dnsNames, List<String> addresses) {
+    public static CertificateProfile server(
+            String name, List<String> dnsNames, List<String> addresses) {
         return new CertificateProfile(
                 name, List.of(), dnsNames, addresses, Set.of(Usage.SERVER), KeyType.EC);
     }

@@ -1,0 +1,42 @@
+package dev.kaptan.api.engine;
+
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.release.KubernetesRelease;
+
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The built-in APIs that a server offers its clients.
+ *
+ * @param enabled selects among the kinds of the release. The server still keeps its own objects of
+ *     the others, but they are not discovered, and requests for them fail with 404
+ */
+public record ServedApis(KubernetesRelease release, Predicate<Kind> enabled) {
+
+    private static final Set<String> GENERIC_GROUPS =
+            Set.of(
+                    "admissionregistration.k8s.io",
+                    "apiextensions.k8s.io",
+                    "authentication.k8s.io",
+                    "authorization.k8s.io",
+                    "coordination.k8s.io",
+                    "events.k8s.io",
+                    "flowcontrol.apiserver.k8s.io",
+                    "rbac.authorization.k8s.io");
+
+    private static final Set<String> GENERIC_CORE_RESOURCES =
+            Set.of("configmaps", "events", "namespaces", "secrets", "serviceaccounts");
+
+    /** Returns all APIs of a release. */
+    public static ServedApis all(KubernetesRelease release) {
+        return new ServedApis(release, kind -> true);
+    }
+
+    /** Returns whether a control plane without workloads needs a kind (KEP-4080). */
+    public static boolean isGeneric(Kind kind) {
+        return kind.plural().isEmpty()
+                || GENERIC_GROUPS.contains(kind.group())
+                || (kind.group().isEmpty() && GENERIC_CORE_RESOURCES.contains(kind.plural()));
+    }
+}
