@@ -35,6 +35,7 @@
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
     <module>libraries/plugin-api</module>
+    <module>libraries/bom</module>
     <module>libraries/cel</module>
     <module>libraries/protocols/etcd</module>
     <module>libraries/protocols/cri</module>
@@ -55,6 +56,7 @@
     <module>node-agent/network</module>
     <module>node-agent/app</module>
     <module>cluster/core</module>
+    <module>cluster/starter</module>
     <module>cluster/standalone</module>
     <module>junit/testcontainers</module>
     <module>junit/api</module>

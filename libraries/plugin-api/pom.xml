@@ -29,6 +29,12 @@
       <artifactId>kubernetes-client-api</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- For the package dev.kaptan.plugin.spring only. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-resource-server</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

@@ -181,7 +181,8 @@ final class AllControllersFactory implements ControlLoopFactory {
                             (all, context) -> new EndpointSliceMirroringController(context)),
                     new Entry(
                             "namespace-controller",
-                            (all, context) -> new NamespaceController(context)),
+                            (all, context) ->
+                                    new NamespaceController(context, all.settings.servesPods())),
                     new Entry(
                             "garbage-collector-controller",
                             (all, context) -> new GarbageCollectorController(context)),
@@ -374,7 +375,7 @@ final class AllControllersFactory implements ControlLoopFactory {
                 Stream.of(BuiltInComponent.INGRESS, BuiltInComponent.GATEWAY)
                         .filter(each -> !settings.runs(each))
                         .collect(Collectors.toSet());
-        if (!off.isEmpty()) {
+        if (!off.isEmpty() && settings.servesPods()) {
             loops.add(new DisabledComponentCleaner(off, context));
         }
     }

@@ -131,6 +131,7 @@ public record ControllerProperties(
                                 unhealthyZoneThreshold,
                                 largeClusterSizeThreshold)),
                 terminatedPodThreshold,
+                true,
                 disable,
                 Plugins.NONE);
     }

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param authority signs CertificateSigningRequests; null leaves them unsigned
  * @param maxConcurrentWrites the maximum number of concurrent writes across all controllers
  * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
+ * @param servesPods false if the API server has no workload APIs
  * @param disabled the controllers that do not run, by their names in kube-controller-manager or
  *     their plugin names, and the {@linkplain BuiltInComponent#key components} that are off
  * @param plugins the added plugins, of which the controller manager runs the controllers
@@ -31,6 +32,7 @@ public record ControllerSettings(
         int maxConcurrentWrites,
         NodeLifecycle nodeLifecycle,
         int terminatedPodThreshold,
+        boolean servesPods,
         Set<String> disabled,
         Plugins plugins) {
 
@@ -66,6 +68,7 @@ public record ControllerSettings(
                 maxConcurrentWrites,
                 nodeLifecycle,
                 terminatedPodThreshold,
+                servesPods,
                 disabled,
                 other);
     }
@@ -81,6 +84,7 @@ public record ControllerSettings(
                 maxConcurrentWrites,
                 nodeLifecycle,
                 terminatedPodThreshold,
+                servesPods,
                 all,
                 plugins);
     }

@@ -153,6 +153,7 @@ class ControllerAccountsTest {
                 1,
                 new ControllerSettings.NodeLifecycle(Duration.ofDays(1), EvictionRates.DEFAULT),
                 1,
+                true,
                 Set.of(),
                 Plugins.NONE);
     }

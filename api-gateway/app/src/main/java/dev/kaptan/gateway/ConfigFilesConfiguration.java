@@ -13,13 +13,12 @@ import dev.kaptan.gateway.reload.ConfigReloadMetrics;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.security.AnonymousAccess;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
-import dev.kaptan.gateway.security.BearerToken;
-import dev.kaptan.gateway.security.ProviderAuthenticator;
 import dev.kaptan.gateway.security.StaticTokenAuthenticator;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookTokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.spring.AuthenticationProviderAdapter;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -80,14 +79,10 @@ class ConfigFilesConfiguration {
         Supplier<OidcAndAnonymousConfig> rules = authenticationRules(properties, files, meters);
         all.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
         var remote = new ArrayList<TokenAuthenticator>();
-        providers
-                .orderedStream()
-                .filter(provider -> provider.supports(BearerToken.class))
-                .forEach(provider ->
-                        remote.add(
-                                TokenAuthenticators.guarded(
-                                        provider.getClass().getName(),
-                                        ProviderAuthenticator.adapt(provider))));
+        var beans = AuthenticationProviderAdapter.of(providers.orderedStream().toList());
+        if (beans != null) {
+            remote.add(TokenAuthenticators.guarded(beans.name(), beans));
+        }
         remote.addAll(tokenWebhooks(properties, files));
         return new AuthenticatorConfig(all, remote, () -> anonymous(properties, rules.get()));
     }

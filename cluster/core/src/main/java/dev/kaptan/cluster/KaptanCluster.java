@@ -25,7 +25,7 @@ import java.util.List;
  * <pre>{@code
  * try (var cluster = KaptanCluster.builder().inMemory().simulatedNodes(3)
  *         .admission(new RequireOwnerLabel()).start()) {
- *     cluster.client().apps().deployments().load("web.yaml").create();
+ *     cluster.client().resource(deployment).create();
  * }
  * }</pre>
  */
@@ -102,12 +102,11 @@ public final class KaptanCluster implements AutoCloseable {
         try {
             for (var pending = pending(); !pending.isEmpty(); pending = pending()) {
                 if (System.nanoTime() - end > 0) {
+                    var message =
+                            "the cluster was not ready after %d s; it waited for %s, and was busy with %s"
+                                    .formatted(READY_TIMEOUT.toSeconds(), pending, busy());
                     close();
-                    throw new StartupException(
-                            "the cluster was not ready after %d s; it waited for: %s"
-                                    .formatted(
-                                            READY_TIMEOUT.toSeconds(), String.join(", ", pending)),
-                            null);
+                    throw new StartupException(message, null);
                 }
                 Thread.sleep(READY_POLL_INTERVAL);
             }

@@ -200,10 +200,16 @@ class KaptanClusterTest {
                                                     .withOauthToken("open-sesame")
                                                     .build())
                                     .build()) {
-                admin.resource(WEB.formatted("")).create();
+                admin.resource(WEB.formatted("")).inNamespace("default").create();
 
-                assertThat(ali.apps().deployments().list().getItems()).hasSize(1);
-                assertThatThrownBy(() -> ali.apps().deployments().withName("web").delete())
+                assertThat(ali.apps().deployments().inNamespace("default").list().getItems())
+                        .hasSize(1);
+                assertThatThrownBy(() ->
+                                ali.apps()
+                                        .deployments()
+                                        .inNamespace("default")
+                                        .withName("web")
+                                        .delete())
                         .hasMessageContaining("User \"ali\" cannot delete");
                 assertThatThrownBy(() -> anonymous.secrets().list())
                         .hasMessageContaining("system:anonymous");

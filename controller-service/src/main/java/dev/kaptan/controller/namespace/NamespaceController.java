@@ -58,7 +58,10 @@ public final class NamespaceController implements ControlLoop {
     private final Informer<Namespace> namespaces;
     private final Controller<String> controller;
 
-    public NamespaceController(ManagerContext shared) {
+    /**
+     * @param servesPods whether the API server has Pods, whose termination a deletion waits for
+     */
+    public NamespaceController(ManagerContext shared, boolean servesPods) {
         var context = shared.of("namespace-controller");
         this.context = context;
         dynamic = new DynamicClient(context.client());
@@ -71,10 +74,12 @@ public final class NamespaceController implements ControlLoop {
                         controller.queue().add(each.getMetadata().getName());
                     }
                 }));
-        var pods = context.informers().of(Pod.class);
-        pods.handle(
-                InformerEventHandler.onDeleted(
-                        pod -> onPodDeleted(pod.getMetadata().getNamespace(), pods.store())));
+        if (servesPods) {
+            var pods = context.informers().of(Pod.class);
+            pods.handle(
+                    InformerEventHandler.onDeleted(
+                            pod -> onPodDeleted(pod.getMetadata().getNamespace(), pods.store())));
+        }
     }
 
     /** Continues without back-off once the last Pod of a terminating namespace is gone. */

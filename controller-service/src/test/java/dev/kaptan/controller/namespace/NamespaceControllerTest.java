@@ -29,7 +29,8 @@ class NamespaceControllerTest {
     void start() throws Exception {
         cluster =
                 new SimulatedCluster(
-                        Instant.parse("2026-01-01T00:00:00Z"), NamespaceController::new);
+                        Instant.parse("2026-01-01T00:00:00Z"),
+                        context -> new NamespaceController(context, true));
         cluster.client
                 .resource(
                         new NamespaceBuilder()

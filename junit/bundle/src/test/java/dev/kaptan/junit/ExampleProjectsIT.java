@@ -1,8 +1,11 @@
 package dev.kaptan.junit;
 
+import static dev.kaptan.testing.ExampleProject.blocks;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.testing.ExampleProject;
 import dev.kaptan.testing.OlderJavaHomes;
 
 import org.apache.commons.io.file.PathUtils;
@@ -14,9 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Builds the projects in junit/examples against the installed kaptan-junit, as their users do. */
@@ -81,14 +81,6 @@ class ExampleProjectsIT {
                 .contains(blocks(tutorial, "text").getFirst());
     }
 
-    private static List<String> blocks(String markdown, String language) {
-        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(markdown)
-                .results()
-                .map(block -> block.group(1))
-                .toList();
-    }
-
     private static String side(List<String> diff, String sign) {
         return diff.stream()
                 .filter(line -> line.startsWith(sign))
@@ -102,38 +94,6 @@ class ExampleProjectsIT {
                         ? Path.of(System.getProperty("java.home"))
                         : OlderJavaHomes.of(Integer.toString(java));
         assumeThat(home.resolve("bin/java")).as("Java " + java + " is installed").isExecutable();
-        var output = project.resolve("output");
-        var maven =
-                new ProcessBuilder(
-                                System.getProperty("maven.home") + "/bin/mvn",
-                                "-B",
-                                "-ntp",
-                                "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
-                                "-Djvm=" + home.resolve("bin/java"),
-                                "test")
-                        .directory(project.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
-        if (option != null) {
-            maven.command().add(option);
-        }
-        maven.environment()
-                .putAll(
-                        Map.of(
-                                "JAVA_HOME",
-                                System.getProperty("java.home"),
-                                "JAVA_TOOL_OPTIONS",
-                                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
-        maven.environment()
-                .keySet()
-                .removeAll(List.of("MAVEN_OPTS", "MAVEN_PROJECTBASEDIR", "MAVEN_CMD_LINE_ARGS"));
-        var process = maven.start();
-        try {
-            assertThat(process.waitFor(10, TimeUnit.MINUTES)).as("ends: %s", output).isTrue();
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
-        return Files.readString(output);
+        return new ExampleProject(project).test(home, option);
     }
 }

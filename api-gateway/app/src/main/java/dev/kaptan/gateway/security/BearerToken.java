@@ -4,11 +4,10 @@ import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
- * An unverified bearer token, which an {@code AuthenticationProvider} bean reads with {@link
- * #getCredentials}. The token is not exposed as the principal, because Spring Security logs
+ * An unverified bearer token. It is not exposed as the principal, because Spring Security logs
  * principals.
  */
-public final class BearerToken extends AbstractAuthenticationToken {
+final class BearerToken extends AbstractAuthenticationToken {
 
     private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,6 @@ import dev.kaptan.api.engine.server.exchange.AuthenticatedUser;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
-import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationProvider;
@@ -16,14 +15,12 @@ import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.authentication.ProviderNotFoundException;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.core.GrantedAuthority;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Has Spring Security's providers verify the credentials that the handler chain has found. */
@@ -61,34 +58,6 @@ public final class ProviderAuthenticator {
         var spring = new ProviderAuthenticator(providers);
         return new CredentialAuthenticator(spring::certificate, spring::token)
                 .orAnonymous(path -> tokens.anonymous().get().allows(path));
-    }
-
-    /**
-     * Adapts an application's provider of {@link BearerToken}s, so that TokenReviews use it too.
-     * The name of its result is the user, and the authorities are the groups.
-     */
-    public static TokenAuthenticator adapt(AuthenticationProvider provider) {
-        return (token, audiences) -> {
-            Authentication result;
-            try {
-                result = provider.authenticate(new BearerToken(token));
-            } catch (AuthenticationException e) {
-                throw new TokenAuthenticator.InvalidTokenException(String.valueOf(e.getMessage()));
-            }
-            if (result == null) {
-                return null;
-            }
-            if (!result.isAuthenticated() || result.getName().isEmpty()) {
-                throw new TokenAuthenticator.InvalidTokenException(
-                        provider.getClass().getName() + " returned no authenticated user");
-            }
-            var groups =
-                    result.getAuthorities().stream()
-                            .map(GrantedAuthority::getAuthority)
-                            .filter(Objects::nonNull)
-                            .toArray(String[]::new);
-            return new TokenAuthenticator.Identity(User.of(result.getName(), groups), audiences);
-        };
     }
 
     private @Nullable AuthenticatedUser certificate(List<X509Certificate> chain)

@@ -1,8 +1,10 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.KubernetesRelease;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -31,6 +33,11 @@ public record ServedApis(KubernetesRelease release, Predicate<Kind> enabled) {
     /** Returns all APIs of a release. */
     public static ServedApis all(KubernetesRelease release) {
         return new ServedApis(release, kind -> true);
+    }
+
+    public boolean servesPods() {
+        return enabled.test(
+                Objects.requireNonNull(BuiltInKinds.kinds(release).byResource("", "v1", "pods")));
     }
 
     /** Returns whether a control plane without workloads needs a kind (KEP-4080). */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Runs the built-in controllers and those of plugins. */
 public final class ControllerManagerComponent implements Component {
@@ -72,8 +73,10 @@ public final class ControllerManagerComponent implements Component {
 
     @Override
     public List<String> busy() {
+        var current = Objects.requireNonNull(running);
         return isReady()
-                ? Objects.requireNonNull(running).connection().busy()
-                : List.of("informers");
+                ? current.connection().busy()
+                : Stream.concat(Stream.of("informers"), current.manager().unsynced().stream())
+                        .toList();
     }
 }

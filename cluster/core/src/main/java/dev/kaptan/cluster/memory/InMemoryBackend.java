@@ -271,6 +271,7 @@ public final class InMemoryBackend implements Backend {
                         MAX_CONCURRENT_WRITES,
                         new ControllerSettings.NodeLifecycle(NEVER, EvictionRates.DEFAULT),
                         TERMINATED_POD_THRESHOLD,
+                        settings.apis().servesPods(),
                         Set.of(),
                         Plugins.NONE);
         return new ServiceSetup<>(controllers, null, Telemetry.none());

@@ -117,7 +117,7 @@ public final class UnknownPropertyCheck implements BeanFactoryPostProcessor {
                         known.keySet(),
                         Comparator.comparingInt(each -> similarity(given, letters(each))));
         boolean variable = name.startsWith("KAPTAN_");
-        throw new IllegalArgumentException(
+        throw new UnknownPropertyException(
                 "unknown %s %s; the most similar one is %s"
                         .formatted(
                                 variable ? "environment variable" : "property",

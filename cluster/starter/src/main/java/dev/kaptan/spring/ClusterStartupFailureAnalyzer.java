@@ -1,0 +1,19 @@
+package dev.kaptan.spring;
+
+import dev.kaptan.cluster.component.StartupException;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/** Reports why the cluster did not start, without a stack trace. */
+final class ClusterStartupFailureAnalyzer extends AbstractFailureAnalyzer<StartupException> {
+
+    @Override
+    protected FailureAnalysis analyze(Throwable failure, StartupException cause) {
+        return new FailureAnalysis(
+                "The embedded Kaptan cluster did not start: " + cause.getMessage(),
+                "Correct the kaptan.cluster properties or the plugin bean that the description"
+                        + " names.",
+                cause);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.kaptan.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
+import org.springframework.security.oauth2.server.resource.authentication.OpaqueTokenAuthenticationProvider;
+import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+
+@ExtendWith(OutputCaptureExtension.class)
+class KaptanClusterAutoConfigurationTest {
+
+    @TempDir Path directory;
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {
+
+        @Bean
+        MutatingAdmissionPlugin stamp() {
+            return request -> {
+                if (request.isFor("", "configmaps") && request.object() != null) {
+                    request.requireObject()
+                            .withObject("/metadata/labels")
+                            .put("author", request.user().name());
+                }
+            };
+        }
+
+        @Bean
+        AuthenticationProvider opaqueTokens() {
+            return new OpaqueTokenAuthenticationProvider(token -> {
+                if (!token.equals("open-sesame")) {
+                    throw new BadOpaqueTokenException("not active");
+                }
+                return new DefaultOAuth2AuthenticatedPrincipal(
+                        "ali",
+                        Map.of("sub", "ali"),
+                        AuthorityUtils.createAuthorityList("woodcutters"));
+            });
+        }
+    }
+
+    private static ConfigurableApplicationContext run(String... arguments) {
+        return SpringApplication.run(Application.class, arguments);
+    }
+
+    private static KubernetesClient client(Path kubeconfig, String token) {
+        var config =
+                new ConfigBuilder(Config.fromKubeconfig(kubeconfig.toFile()))
+                        .withClientCertData(null)
+                        .withClientKeyData(null)
+                        .withOauthToken(token);
+        return new KubernetesClientBuilder().withConfig(config.build()).build();
+    }
+
+    @Test
+    void theApplicationsBeansExtendItsCluster() throws IOException {
+        var kubeconfig = directory.resolve("new/kubeconfig");
+        try (var context =
+                        run(
+                                "--kaptan.cluster.simulated-nodes=2",
+                                "--kaptan.cluster.kubeconfig=" + kubeconfig);
+                var ali = client(kubeconfig, "open-sesame");
+                var thief = client(kubeconfig, "open-barley")) {
+            var admin = context.getBean(KubernetesClient.class);
+            assertThat(admin.nodes().list().getItems()).hasSize(2);
+            assertThat(
+                            admin.resource(
+                                            new ConfigMapBuilder()
+                                                    .withNewMetadata()
+                                                    .withName("a")
+                                                    .endMetadata()
+                                                    .build())
+                                    .create()
+                                    .getMetadata()
+                                    .getLabels())
+                    .containsEntry("author", "kubernetes-admin");
+
+            var user = ali.resource(new SelfSubjectReview()).create().getStatus().getUserInfo();
+            assertThat(user.getUsername()).isEqualTo("ali");
+            assertThat(user.getGroups()).containsExactly("woodcutters", "system:authenticated");
+            assertThatThrownBy(() -> thief.resource(new SelfSubjectReview()).create())
+                    .hasMessageContaining("Unauthorized");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig)))
+                    .isEqualTo("rw-------");
+
+            var health = context.getBean("kaptanHealthIndicator", HealthIndicator.class);
+            assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+            context.getBean(KaptanCluster.class).stop("scheduler");
+            assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+            assertThat(health.health().getDetails()).containsEntry("scheduler", "not ready");
+            assertThat(context.getEnvironment().getProperty("spring.main.keep-alive"))
+                    .isEqualTo("true");
+        }
+        assertThat(kubeconfig).doesNotExist();
+    }
+
+    @Test
+    void theClusterCanBeTurnedOff() {
+        try (var context = run("--kaptan.cluster.enabled=false")) {
+            assertThat(context.getBeanNamesForType(KaptanCluster.class)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--kaptan.cluster.simulated-node=3 | unknown property"
+                        + " kaptan.cluster.simulated-node; the most similar one is"
+                        + " kaptan.cluster.simulated-nodes",
+                "--kaptan.cluster.disable=shceduler | cluster did not start: there is no component"
+                        + " 'shceduler'",
+                "--kaptan.cluster.kubeconfig=target/classes/META-INF/spring.factories |"
+                        + " spring.factories exists, and Kaptan did not write it"
+            })
+    void aMistakeIsReportedWithoutAStackTrace(String argument, String line, CapturedOutput output) {
+        assertThatThrownBy(() -> run(argument, "--kaptan.cluster.enable-only="));
+        assertThat(output).contains("APPLICATION FAILED TO START", line).doesNotContain("\tat ");
+    }
+
+    @Test
+    void idesFindADescriptionOfEveryProperty() throws IOException {
+        var metadata =
+                JsonMapper.shared()
+                        .readTree(
+                                Files.readString(
+                                        Path.of(
+                                                "target/classes/META-INF/spring-configuration-metadata.json")));
+        assertThat(metadata.path("properties"))
+                .hasSize(KaptanClusterProperties.class.getRecordComponents().length)
+                .allMatch(property -> property.has("description"));
+    }
+}
