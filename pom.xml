@@ -328,6 +328,11 @@
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -56,6 +56,7 @@ class DependencyRulesTest {
         "dev.kaptan.controller..",
         "dev.kaptan.agent.simulated..",
         "dev.kaptan.agent.worker..",
+        "dev.kaptan.cluster..",
         "dev.kaptan.testcluster..",
         "dev.kaptan.junit.."
     };
@@ -150,6 +151,32 @@ class DependencyRulesTest {
                 .dependOnClassesThat(
                         resideInAnyPackage("dev.kaptan.junit", "org.springframework.."))
                 .because("its class loader has neither")
+                .check(kaptan);
+    }
+
+    @Test
+    void theClusterBuilderNeedsNeitherSpringNorItsPresets() {
+        noClasses()
+                .that(resideInAPackage("dev.kaptan.cluster.."))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(
+                                "org.springframework..",
+                                "dev.kaptan.standalone..",
+                                "dev.kaptan.testcluster..",
+                                "dev.kaptan.spring.."))
+                .because("tests and applications embed it without them")
+                .check(kaptan);
+    }
+
+    @Test
+    void theCliDoesNotDependOnJunit() {
+        noClasses()
+                .that(resideInAnyPackage("dev.kaptan.cli..", "dev.kaptan.standalone.."))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("dev.kaptan.junit..", "dev.kaptan.testcluster.."))
+                .because("both are presets of the cluster builder")
                 .check(kaptan);
     }
 
