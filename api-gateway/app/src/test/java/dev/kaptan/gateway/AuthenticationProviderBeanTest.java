@@ -3,7 +3,6 @@ package dev.kaptan.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.security.BearerToken;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,6 +11,7 @@ import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -28,7 +28,7 @@ class AuthenticationProviderBeanTest {
 
         @Override
         public boolean supports(Class<?> credentials) {
-            return credentials == BearerToken.class;
+            return credentials == BearerTokenAuthenticationToken.class;
         }
 
         @Override
