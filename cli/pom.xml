@@ -139,6 +139,12 @@
         </property>
       </activation>
       <dependencies>
+        <!-- The handler chain's contract runs on every preset. -->
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-junit-runtime</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-e2e</artifactId>

@@ -4,15 +4,19 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.cli.envtest.EnvtestApiServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.testcluster.JunitClusterProvider;
 import dev.kaptan.testcluster.TestCluster;
 import dev.kaptan.testcluster.gateway.Caller;
 
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.junit.jupiter.api.Nested;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +38,24 @@ class TestPresetsContractTest {
                     "-cp",
                     System.getProperty("java.class.path"),
                     EnvtestApiServer.class.getName());
+        }
+    }
+
+    @Nested
+    class BuilderOverHttps extends HandlerChainContract.OverHttp {
+        private KaptanCluster cluster;
+
+        @Override
+        KubernetesClient connect() throws IOException {
+            cluster = KaptanCluster.builder().enableOnly().start();
+            return new KubernetesClientBuilder()
+                    .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
+                    .build();
+        }
+
+        @Override
+        void disconnect() {
+            cluster.close();
         }
     }
 
@@ -63,7 +85,10 @@ class TestPresetsContractTest {
 
         @Override
         KubernetesClient connect() {
-            cluster = new TestCluster(clock -> InMemoryServerSettings.of(clock, 6443, true));
+            cluster =
+                    new TestCluster(
+                            clock -> InMemoryServerSettings.of(clock, 6443, true),
+                            KaptanCluster.builder());
             return cluster.client(Caller.administrator("contract", Caller.Role.CLIENT));
         }
 
