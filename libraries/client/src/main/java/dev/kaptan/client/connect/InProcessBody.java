@@ -5,6 +5,8 @@ import dev.kaptan.service.inprocess.ResponsePipe;
 
 import io.fabric8.kubernetes.client.http.AsyncBody;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,13 +35,18 @@ final class InProcessBody implements AsyncBody {
         return stream;
     }
 
+    /** Returns whether the server has written the whole body. */
+    boolean isComplete() {
+        return !(stream instanceof ResponsePipe);
+    }
+
     /** A pipe needs another thread, because this one may be its writer. */
     @Override
     public void consume() {
         if (!started.compareAndSet(false, true)) {
             return;
         }
-        if (stream instanceof ResponsePipe) {
+        if (!isComplete()) {
             BlockingIoThreads.builder().name("in-process-body").start(this::copy);
         } else {
             copy();
@@ -48,17 +55,22 @@ final class InProcessBody implements AsyncBody {
 
     private void copy() {
         try (stream) {
-            int available = stream.available();
-            var chunk = new byte[available > 0 ? available : CHUNK_BYTES];
-            for (int length = stream.read(chunk);
-                    length >= 0 && !done.isDone();
-                    length = stream.read(chunk)) {
-                consumer.consume(List.of(ByteBuffer.wrap(Arrays.copyOf(chunk, length))), this);
+            for (var chunk = next(); chunk != null && !done.isDone(); chunk = next()) {
+                consumer.consume(List.of(chunk), this);
             }
             done.complete(null);
         } catch (Exception e) {
             done.completeExceptionally(e);
         }
+    }
+
+    /** Returns a complete body in one piece, and null at the end. */
+    private @Nullable ByteBuffer next() throws IOException {
+        var chunk = new byte[isComplete() ? stream.available() : CHUNK_BYTES];
+        int length = stream.read(chunk);
+        return length <= 0
+                ? null
+                : ByteBuffer.wrap(length == chunk.length ? chunk : Arrays.copyOf(chunk, length));
     }
 
     @Override

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -48,7 +49,10 @@ final class InProcessHttpClient
                 InProcessHttpClient.Factory,
                 InProcessHttpClient.ClientBuilder> {
 
-    record Factory(InProcessServer server, List<X509Certificate> certificates)
+    /**
+     * @param timeout for requests that have none; zero for no limit
+     */
+    record Factory(InProcessServer server, Duration timeout, List<X509Certificate> certificates)
             implements HttpClient.Factory {
 
         @Override
@@ -62,7 +66,7 @@ final class InProcessHttpClient
          */
         @Override
         public HttpClient.Builder newBuilder(Config config) {
-            var builder = new Factory(server, certificates(config)).newBuilder();
+            var builder = new Factory(server, timeout, certificates(config)).newBuilder();
             builder.tag(config.getRequestConfig());
             HttpClientUtils.createApplicableInterceptors(config, this)
                     .forEach(builder::addOrReplaceInterceptor);
@@ -177,12 +181,17 @@ final class InProcessHttpClient
         boolean streaming =
                 !ResponseLimitInterceptor.isBuffered(consumer)
                         || request.uri().getRawPath().contains("/proxy");
+        var timeout = Objects.requireNonNullElse(request.getTimeout(), factory.timeout());
         Runnable call =
                 () -> {
                     try {
                         factory.server()
                                 .serve(
-                                        convert(request, factory.certificates(), streaming),
+                                        convert(
+                                                request,
+                                                factory.certificates(),
+                                                streaming,
+                                                timeout),
                                         receiver);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
@@ -193,16 +202,21 @@ final class InProcessHttpClient
                         result.completeExceptionally(e);
                     }
                 };
-        if (streaming) {
-            BlockingIoThreads.builder().name("in-process-request").start(call);
-        } else {
+        if (!streaming) {
             call.run();
+            return result;
         }
-        return result;
+        BlockingIoThreads.builder().name("in-process-request").start(call);
+        return timeout.isPositive()
+                ? result.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                : result;
     }
 
     private static InProcessRequest convert(
-            StandardHttpRequest request, List<X509Certificate> certificates, boolean streaming)
+            StandardHttpRequest request,
+            List<X509Certificate> certificates,
+            boolean streaming,
+            Duration timeout)
             throws IOException {
         var body = body(request);
         var headers = new HashMap<>(request.headers());
@@ -213,13 +227,7 @@ final class InProcessHttpClient
             headers.put("Content-Length", List.of(Integer.toString(body.length)));
         }
         return new InProcessRequest(
-                request.method(),
-                request.uri(),
-                headers,
-                body,
-                certificates,
-                streaming,
-                Objects.requireNonNullElse(request.getTimeout(), Duration.ZERO));
+                request.method(), request.uri(), headers, body, certificates, streaming, timeout);
     }
 
     private static byte[] body(StandardHttpRequest request) throws IOException {

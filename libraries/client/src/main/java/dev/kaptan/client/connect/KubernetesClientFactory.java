@@ -83,7 +83,11 @@ public final class KubernetesClientFactory {
                 new KubernetesClientBuilder()
                         .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT));
         if (local != null) {
-            builder.withHttpClientFactory(new InProcessHttpClient.Factory(local, List.of()));
+            // The server enforces the timeout. fabric8's would wake a timer thread for each
+            // request.
+            config.setRequestTimeout(0);
+            builder.withHttpClientFactory(
+                    new InProcessHttpClient.Factory(local, REQUEST_TIMEOUT, List.of()));
         }
         return NameValidatingClient.of(
                 builder.withConfig(config)
@@ -106,7 +110,8 @@ public final class KubernetesClientFactory {
         return NameValidatingClient.of(
                 new KubernetesClientBuilder()
                         .withConfig(config)
-                        .withHttpClientFactory(new InProcessHttpClient.Factory(server, List.of()))
+                        .withHttpClientFactory(
+                                new InProcessHttpClient.Factory(server, Duration.ZERO, List.of()))
                         .withKubernetesSerialization(SHARED)
                         .build());
     }

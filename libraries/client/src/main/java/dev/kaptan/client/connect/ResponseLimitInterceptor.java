@@ -67,7 +67,9 @@ final class ResponseLimitInterceptor implements Interceptor {
             HttpRequest request,
             HttpResponse<?> response,
             AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        if (response.body() instanceof AsyncBody body && isBuffered(consumer)) {
+        if (response.body() instanceof AsyncBody body
+                && isBuffered(consumer)
+                && !(body instanceof InProcessBody local && local.isComplete())) {
             var unused =
                     body.done()
                             .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)

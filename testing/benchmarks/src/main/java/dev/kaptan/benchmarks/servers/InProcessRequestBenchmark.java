@@ -79,6 +79,7 @@ public final class InProcessRequestBenchmark implements Benchmark {
                 LocalCommandRunner.run(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
+                        "-Xms1g",
                         "-Xmx1g",
                         "-cp",
                         checkout.resolve("cli/target/kaptan/lib") + "/*:" + classes,

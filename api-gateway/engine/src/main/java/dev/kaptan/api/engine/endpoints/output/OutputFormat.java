@@ -109,6 +109,9 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
 
     private static OutputFormat negotiate(ApiRequest request, Predicate<OutputFormat> offered) {
         IncludeObjectPolicy include = include(request.query().first("includeObject"));
+        if (request.accept().equals("*/*") || request.accept().equals(Syntax.JSON.mediaType())) {
+            return new OutputFormat(Syntax.JSON, View.OBJECT, include);
+        }
         return accepted(request.accept(), include)
                 .filter(offered)
                 .findFirst()

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +28,8 @@ public final class RequestInfoFactory {
      * @param path the decoded path, without the query
      */
     public static RequestInfo parse(String method, String path, QueryParameters query) {
-        List<String> parts =
-                Arrays.stream(path.split("/", -1)).filter(part -> !part.isEmpty()).toList();
+        List<String> parts = new ArrayList<>(Arrays.asList(path.split("/", -1)));
+        parts.removeIf(String::isEmpty);
         boolean core = !parts.isEmpty() && parts.getFirst().equals("api");
         boolean grouped = !parts.isEmpty() && parts.getFirst().equals("apis");
         if ((core && parts.size() >= 3) || (grouped && parts.size() >= 4)) {

@@ -7,11 +7,13 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Determines the field manager name of a request. */
 final class FieldManagerName {
 
     private static final int MAX_BYTES = 128;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^\\x20-\\x7e]");
 
     private FieldManagerName() {}
 
@@ -35,7 +37,7 @@ final class FieldManagerName {
     private static String program(String userAgent) {
         int slash = userAgent.indexOf('/');
         String name = slash < 0 ? userAgent : userAgent.substring(0, slash);
-        String printable = name.replaceAll("[^\\x20-\\x7e]", "");
+        String printable = UNPRINTABLE.matcher(name).replaceAll("");
         String shown = printable.isBlank() ? "unknown" : printable;
         return shown.substring(0, Math.min(shown.length(), MAX_BYTES));
     }
