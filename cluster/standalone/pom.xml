@@ -75,7 +75,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The store contract; absent when tests are skipped. -->
+    <!-- The store contract and the API server fixture; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>
@@ -87,6 +87,13 @@
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-api-engine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-client</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

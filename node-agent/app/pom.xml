@@ -58,7 +58,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The test CSI driver; absent when tests are skipped. -->
+    <!-- The test CSI driver and the API server fixture; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>
@@ -70,6 +70,13 @@
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-csi-api</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-client</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

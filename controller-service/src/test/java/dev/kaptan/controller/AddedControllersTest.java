@@ -3,10 +3,8 @@ package dev.kaptan.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.kaptan.api.http.LoopbackServer;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -40,7 +38,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -189,12 +186,9 @@ public class AddedControllersTest {
     @Test
     void aControllerWaitsForItsCrdAndSurvivesBrokenCallsAndNeighbors(@TempDir Path jar)
             throws Exception {
-        try (var server = new LoopbackServer(Clock.systemUTC());
-                var client =
-                        KubernetesClientFactory.open(
-                                new Credentials.Explicit(server.url(), null, null, null, null),
-                                "test");
+        try (var server = new TestApiServer();
                 var service = start(jar, server.url())) {
+            var client = server.client;
             Polling.await("the controller runs without its CRD").until(STARTED::tryAcquire);
             assertThat(service.getBean(ControllerManager.class).isLeader()).isTrue();
             client.resourceList(MANIFESTS).create();

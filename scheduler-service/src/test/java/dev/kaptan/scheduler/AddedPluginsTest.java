@@ -2,9 +2,7 @@ package dev.kaptan.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.http.LoopbackServer;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.plugin.scheduler.BindPlugin;
 import dev.kaptan.plugin.scheduler.FilterPlugin;
 import dev.kaptan.plugin.scheduler.FilterResult;
@@ -38,7 +36,6 @@ import org.springframework.context.annotation.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +62,8 @@ class AddedPluginsTest {
 
     private static final Semaphore BLOCKED = new Semaphore(0);
     private static final Set<String> UNRESERVED = ConcurrentHashMap.newKeySet();
-    private static final LoopbackServer SERVER = new LoopbackServer(Clock.systemUTC());
-    private static final KubernetesClient CLIENT =
-            KubernetesClientFactory.open(
-                    new Credentials.Explicit(SERVER.url(), null, null, null, null), "test");
+    private static final TestApiServer SERVER = new TestApiServer();
+    private static final KubernetesClient CLIENT = SERVER.client;
     private static ConfigurableApplicationContext service;
 
     @Configuration(proxyBeanMethods = false)
@@ -195,7 +190,6 @@ class AddedPluginsTest {
     static void stop() {
         service.close();
         BLOCKED.release(1000);
-        CLIENT.close();
         SERVER.close();
     }
 

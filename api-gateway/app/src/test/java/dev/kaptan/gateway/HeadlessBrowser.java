@@ -3,6 +3,7 @@ package dev.kaptan.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
 import tools.jackson.databind.JsonNode;
@@ -51,7 +52,7 @@ final class HeadlessBrowser implements AutoCloseable {
      * @param folder the directory for chromedriver's log
      */
     HeadlessBrowser(Path folder) throws IOException, InterruptedException {
-        int port = FreePorts.next();
+        int port = FreePort.any();
         driver =
                 new ProcessBuilder("chromedriver", "--port=" + port)
                         .redirectErrorStream(true)

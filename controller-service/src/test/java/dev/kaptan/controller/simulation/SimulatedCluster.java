@@ -1,14 +1,12 @@
 package dev.kaptan.controller.simulation;
 
-import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
@@ -24,9 +22,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +43,7 @@ public final class SimulatedCluster implements AutoCloseable {
     public final ManualClock clock;
     public final KubernetesClient client;
     private final KubernetesClient own;
-    private final LoopbackServer server;
+    private final TestApiServer server;
     private final ControllerFactory controllers;
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
@@ -62,9 +58,9 @@ public final class SimulatedCluster implements AutoCloseable {
     public SimulatedCluster(Instant now, Function<ManagerContext, ControlLoop>... factories)
             throws IOException, InterruptedException {
         clock = new ManualClock(now);
-        server = new LoopbackServer(clock);
-        client = connect("simulation");
-        own = connect("controllers");
+        server = new TestApiServer(clock);
+        client = server.client;
+        own = server.connect("controllers");
         own.getConfiguration().setImpersonateUsername("system:kube-controller-manager");
         var meters = new SimpleMeterRegistry();
         controllers = new ControllerFactory(meters, clock, clock);
@@ -109,11 +105,6 @@ public final class SimulatedCluster implements AutoCloseable {
         return worked == (long) added;
     }
 
-    private KubernetesClient connect(String component) {
-        return KubernetesClientFactory.open(
-                new Credentials.Explicit(server.url(), null, null, null, null), component);
-    }
-
     /** Moves the wall clock of the controllers' host, without any time elapsing. */
     public void setClockAhead(Duration by) {
         ahead = by;
@@ -141,9 +132,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     /** Creates the objects of a manifest. */
     public void apply(String yaml) {
-        client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
-                .inNamespace("default")
-                .create();
+        server.create(yaml);
     }
 
     /** Polls until the value satisfies the condition. */
@@ -223,7 +212,6 @@ public final class SimulatedCluster implements AutoCloseable {
         writes.close();
         accounts.close();
         events.close();
-        client.close();
         own.close();
         server.close();
     }

@@ -5,8 +5,8 @@ import static dev.kaptan.agent.testing.TestPods.bound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
@@ -115,7 +115,7 @@ class AgentTest {
 
     @Test
     void registersItsNodeAndRenewsItsLease() throws Exception {
-        var node = api.node();
+        var node = AgentUnderTest.node(api);
         assertThat(node.getMetadata().getLabels())
                 .containsEntry("kubernetes.io/hostname", AgentUnderTest.NODE)
                 .containsEntry("kubernetes.io/os", "linux");
@@ -141,7 +141,7 @@ class AgentTest {
         assertThat(ready(registered).getStatus()).isEqualTo("False");
         assertThat(ready(registered).getMessage())
                 .startsWith("container runtime network not ready: NetworkReady=false");
-        Polling.await(SOON).until(() -> ready(api.node()).getStatus().equals("True"));
+        Polling.await(SOON).until(() -> ready(AgentUnderTest.node(api)).getStatus().equals("True"));
     }
 
     @Test

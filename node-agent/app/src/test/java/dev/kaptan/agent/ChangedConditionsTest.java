@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.plan.RestartBackoff;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
@@ -130,7 +130,7 @@ class ChangedConditionsTest {
         api.create(pod);
         awaitState("unlimited", "running", SOON);
 
-        var allocatable = api.node().getStatus().getAllocatable().get("memory");
+        var allocatable = AgentUnderTest.node(api).getStatus().getAllocatable().get("memory");
         assertThat(new BigDecimal(VARIABLES.get("LIMIT")))
                 .isEqualByComparingTo(allocatable.getNumericalAmount());
     }

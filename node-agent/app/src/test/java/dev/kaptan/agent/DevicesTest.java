@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.device.TestResourceClaims;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.dra.driver.FakeDraDriver;
 import dev.kaptan.dra.driver.FakeDraService;
 import dev.kaptan.runtime.EnvironmentVariable;

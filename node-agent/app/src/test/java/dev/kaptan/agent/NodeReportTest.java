@@ -3,8 +3,8 @@ package dev.kaptan.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.Polling;
@@ -34,15 +34,15 @@ class NodeReportTest {
                         Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
         try (var api = new TestApiServer()) {
             try (var first = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
-                Polling.await(SOON).until(api::node, Objects::nonNull);
+                Polling.await(SOON).until(() -> AgentUnderTest.node(api), Objects::nonNull);
                 assertThat(first.url("/")).isNotEmpty();
             }
-            api.updateStatus(reportedLongAgo(api.node()));
-            api.server.failNext("PUT", "/status", 500);
-            api.server.failNext("PUT", "/status", 500);
+            api.updateStatus(reportedLongAgo(AgentUnderTest.node(api)));
+            api.failNext("PUT", "/status", 500);
+            api.failNext("PUT", "/status", 500);
             try (var second = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
                 Polling.await(SOON).until(() -> !heartbeat(api).equals(LONG_AGO));
-                assertThat(api.server.pendingInjectedErrors()).isZero();
+                assertThat(api.pendingInjectedErrors()).isZero();
                 assertThat(second.url("/")).isNotEmpty();
             }
         }
@@ -59,7 +59,7 @@ class NodeReportTest {
     }
 
     private static String heartbeat(TestApiServer api) {
-        return api.node().getStatus().getConditions().stream()
+        return AgentUnderTest.node(api).getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals("Ready"))
                 .findFirst()
                 .orElseThrow()

@@ -8,8 +8,8 @@ import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.host.HostCgroups;
 import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
@@ -103,7 +103,7 @@ class PodCgroupIT {
     }
 
     private String startPod() {
-        Polling.await(SOON).until(() -> api.node() != null);
+        Polling.await(SOON).until(() -> AgentUnderTest.node(api) != null);
         api.merge(
                 api.client.nodes().withName(AgentUnderTest.NODE),
                 "{\"spec\": {\"podCIDR\": \"%s\"}}".formatted(POD_CIDR));
@@ -125,7 +125,7 @@ class PodCgroupIT {
         assertThat(kubepods.counters().memory().limitBytes())
                 .isBetween(expected - 65_536, expected);
         assertThat(
-                        api.node()
+                        AgentUnderTest.node(api)
                                 .getStatus()
                                 .getAllocatable()
                                 .get("memory")

@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.SpdyTestClient;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ExecResult;

@@ -3,6 +3,7 @@ package dev.kaptan.scheduler.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.scheduler.loop.UnknownOutcomeException;
 
 import org.junit.jupiter.api.AfterEach;
@@ -10,12 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class ApiBinderTest {
 
-    private final SinglePodApiServer pod = new SinglePodApiServer(null);
-    private final ApiBinder binder = new ApiBinder(pod.client);
+    private final TestApiServer api = new TestApiServer();
+    private final StoredPod pod = new StoredPod(api.client, null);
+    private final ApiBinder binder = new ApiBinder(api.client);
 
     @AfterEach
     void stop() {
-        pod.close();
+        api.close();
     }
 
     @Test
@@ -40,9 +42,9 @@ class ApiBinderTest {
     void succeedsIfThePodWasBoundDespiteAnError() {
         var name = pod.info();
         binder.bind(name, "n1");
-        long before = pod.server.requests();
+        long before = api.requests();
         binder.bind(name, "n1");
-        assertThat(pod.server.requests()).isEqualTo(before + 2);
+        assertThat(api.requests()).isEqualTo(before + 2);
     }
 
     /** A request that timed out may still be applied later. */
@@ -50,11 +52,11 @@ class ApiBinderTest {
     void distinguishesRejectionsFromMissingResponses() {
         var name = pod.info();
         for (int code : new int[] {408, 500, 504}) {
-            pod.server.failNext("POST", "/binding", code);
+            api.failNext("POST", "/binding", code);
             assertThatThrownBy(() -> binder.bind(name, "n1"))
                     .isInstanceOf(UnknownOutcomeException.class);
         }
-        pod.server.failNext("POST", "/binding", 403);
+        api.failNext("POST", "/binding", 403);
         assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
     }
 
@@ -68,9 +70,9 @@ class ApiBinderTest {
     @Test
     void doesNotFetchAPodThatWasDeleted() {
         var name = pod.info();
-        pod.client.resource(pod.current()).withGracePeriod(0).delete();
-        long before = pod.server.requests();
+        api.client.resource(pod.current()).withGracePeriod(0).delete();
+        long before = api.requests();
         assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
-        assertThat(pod.server.requests()).isEqualTo(before + 1);
+        assertThat(api.requests()).isEqualTo(before + 1);
     }
 }

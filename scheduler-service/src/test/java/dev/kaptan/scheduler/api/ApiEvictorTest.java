@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.scheduler.TestPods;
 
 import io.fabric8.kubernetes.api.model.Event;
@@ -21,16 +22,17 @@ class ApiEvictorTest {
     private static final InstantSource CLOCK =
             InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
 
-    private final SinglePodApiServer victim = new SinglePodApiServer("node1");
+    private final TestApiServer api = new TestApiServer();
+    private final StoredPod victim = new StoredPod(api.client, "node1");
     private final EventRecorder events =
             new EventRecorder(
                     new NoOpEventSink(), "default-scheduler", "", CLOCK, new SimpleMeterRegistry());
-    private final ApiEvictor evictor = new ApiEvictor(victim.client, events, CLOCK);
+    private final ApiEvictor evictor = new ApiEvictor(api.client, events, CLOCK);
 
     @AfterEach
     void stop() {
         events.close();
-        victim.close();
+        api.close();
     }
 
     @Test
@@ -49,7 +51,7 @@ class ApiEvictorTest {
     @Test
     void aVictimThatCannotBeMarkedIsNotDeleted() {
         var info = victim.info();
-        victim.server.failNext("PATCH", "/status", 409);
+        api.failNext("PATCH", "/status", 409);
         assertThatThrownBy(() -> evictor.evict(info, TestPods.pod("b")))
                 .isInstanceOf(ApiRequestException.class);
         assertThat(victim.current().getMetadata().getDeletionTimestamp()).isNull();

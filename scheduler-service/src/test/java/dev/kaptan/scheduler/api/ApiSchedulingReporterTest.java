@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.scheduler.TestPods;
 
 import io.fabric8.kubernetes.api.model.Event;
@@ -23,7 +24,8 @@ class ApiSchedulingReporterTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final SinglePodApiServer pod = new SinglePodApiServer(null);
+    private final TestApiServer api = new TestApiServer();
+    private final StoredPod pod = new StoredPod(api.client, null);
     private final BlockingQueue<Event> written = new LinkedBlockingQueue<>();
     private final EventRecorder events =
             new EventRecorder(
@@ -35,13 +37,13 @@ class ApiSchedulingReporterTest {
     private final ApiSchedulingReporter reporter = at(START);
 
     private ApiSchedulingReporter at(Instant time) {
-        return new ApiSchedulingReporter(pod.client, events, InstantSource.fixed(time));
+        return new ApiSchedulingReporter(api.client, events, InstantSource.fixed(time));
     }
 
     @AfterEach
     void stop() {
         events.close();
-        pod.close();
+        api.close();
     }
 
     private PodCondition condition() {
@@ -51,13 +53,13 @@ class ApiSchedulingReporterTest {
     @Test
     void aScheduledPodGetsUpstreamsEvent() throws InterruptedException {
         var info = pod.info();
-        long before = pod.server.requests();
+        long before = api.requests();
         reporter.scheduled(info, "node1");
         Event event = written.poll(30, TimeUnit.SECONDS);
         assertThat(event.getReason()).isEqualTo("Scheduled");
         assertThat(event.getMessage()).isEqualTo("Successfully assigned default/a to node1");
         assertThat(event.getInvolvedObject().getUid()).isEqualTo(info.uid());
-        assertThat(pod.server.requests()).isEqualTo(before);
+        assertThat(api.requests()).isEqualTo(before);
     }
 
     @Test
@@ -80,9 +82,9 @@ class ApiSchedulingReporterTest {
     void theSameConditionIsNotWrittenTwice() {
         reporter.unschedulable(pod.info(), "no room", null);
         var info = pod.info();
-        long before = pod.server.requests();
+        long before = api.requests();
         reporter.unschedulable(info, "no room", null);
-        assertThat(pod.server.requests()).isEqualTo(before);
+        assertThat(api.requests()).isEqualTo(before);
     }
 
     @Test
@@ -102,7 +104,7 @@ class ApiSchedulingReporterTest {
 
     @Test
     void aRejectedPatchDoesNotThrow() {
-        pod.server.failNext("PATCH", "/status", 500);
+        api.failNext("PATCH", "/status", 500);
         reporter.failed(pod.info(), "binding rejected: no");
         assertThat(condition()).isNull();
         reporter.failed(pod.info(), "binding rejected: no");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.TestPods;
 
@@ -47,7 +48,7 @@ class InformerDefaultSelectorLookupTest {
 
     @Test
     void combinesTheSelectorsOfServicesAndTheOwner() throws InterruptedException {
-        try (var api = new SinglePodApiServer(null);
+        try (var api = new TestApiServer();
                 var informers = new SharedInformers(api.client, SkippedObjectListener.toLog())) {
             List<HasMetadata> created =
                     api.client

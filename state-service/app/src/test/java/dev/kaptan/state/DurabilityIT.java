@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
 import io.grpc.ManagedChannel;

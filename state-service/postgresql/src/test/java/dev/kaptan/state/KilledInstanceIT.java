@@ -9,6 +9,7 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.postgres.NeedsPostgres;
 import dev.kaptan.state.postgres.PostgresServer;
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
 import io.grpc.ManagedChannel;

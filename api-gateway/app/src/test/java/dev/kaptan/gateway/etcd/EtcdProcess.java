@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
-import dev.kaptan.gateway.FreePorts;
 import dev.kaptan.gateway.TestPki;
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
 import java.io.File;
@@ -25,8 +25,8 @@ final class EtcdProcess implements AutoCloseable {
     private final Path binary;
     private final Path data;
     private final List<String> tls;
-    private final int clientPort = FreePorts.next();
-    private final int peerPort = FreePorts.next();
+    private final int clientPort = FreePort.any();
+    private final int peerPort = FreePort.any();
     private Process process;
 
     EtcdProcess(Path data) throws IOException {

@@ -2,16 +2,13 @@ package dev.kaptan.standalone.manifests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.http.LoopbackServer;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.client.testing.TestApiServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 
 class ManifestApplierTest {
@@ -23,11 +20,8 @@ class ManifestApplierTest {
 
     @Test
     void aFileThatFailsUnexpectedlyKeepsItsObjectsAndBlocksNoOther() throws Exception {
-        try (var server = new LoopbackServer(Clock.systemUTC());
-                var client =
-                        KubernetesClientFactory.open(
-                                new Credentials.Explicit(server.url(), null, null, null, null),
-                                "test")) {
+        try (var server = new TestApiServer()) {
+            var client = server.client;
             var directory = new ManifestDirectory(folder);
             Files.writeString(folder.resolve("a.yaml"), CONFIG_MAP.formatted("kept"));
             ManifestApplier.of(client, directory, List.of("a.yaml"), List.of("a.yaml"));

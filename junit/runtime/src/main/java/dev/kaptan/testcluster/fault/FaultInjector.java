@@ -1,8 +1,8 @@
 package dev.kaptan.testcluster.fault;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.http.InjectedError;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status;
 import dev.kaptan.junit.internal.FaultRegistration;
 import dev.kaptan.junit.internal.FaultSpec;
 import dev.kaptan.junit.internal.FaultSpec.Effect;
@@ -132,7 +132,7 @@ public final class FaultInjector implements RequestInterceptor {
 
     private static ApiResponse apply(FaultSpec spec, Next next) throws InterruptedException {
         return switch (spec.effect()) {
-            case ERROR -> throw InjectedError.failure(spec.code());
+            case ERROR -> throw failure(spec.code());
             case DELAY -> {
                 Thread.sleep(spec.duration());
                 yield next.proceed();
@@ -156,5 +156,32 @@ public final class FaultInjector implements RequestInterceptor {
             return new ResponseLostException();
         }
         return new ResponseLostException();
+    }
+
+    /** Returns the error that a client receives for an injected status code. */
+    private static ApiException failure(int code) {
+        return ApiException.of(
+                new Status(Status.FAILURE, "error injected by the test", reason(code), null, code));
+    }
+
+    /**
+     * Returns upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/apis/meta/v1">Status
+     * reason</a> for the code.
+     */
+    private static String reason(int code) {
+        return switch (code) {
+            case 400 -> "BadRequest";
+            case 401 -> "Unauthorized";
+            case 403 -> "Forbidden";
+            case 404 -> "NotFound";
+            case 409 -> "Conflict";
+            case 410 -> "Expired";
+            case 422 -> "Invalid";
+            case 429 -> "TooManyRequests";
+            case 500 -> "InternalError";
+            case 503 -> "ServiceUnavailable";
+            case 504 -> "Timeout";
+            default -> "";
+        };
     }
 }

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.connect.ComponentIdentity;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.client.testing.TestApiServer;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,7 +23,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Clock;
 
 /** Tests a ServiceAccount that may scrape metrics, one that may not, and an anonymous client. */
 class MetricsAuthConfigurationTest {
@@ -43,16 +40,14 @@ class MetricsAuthConfigurationTest {
         }
     }
 
-    private LoopbackServer server;
+    private TestApiServer server;
     private KubernetesClient client;
     private ConfigurableApplicationContext context;
 
     @BeforeEach
     void start() {
-        server = new LoopbackServer(Clock.systemUTC());
-        client =
-                KubernetesClientFactory.open(
-                        new Credentials.Explicit(server.url(), null, null, null, null), "test");
+        server = new TestApiServer();
+        client = server.client;
         create(
                 """
                 apiVersion: v1
@@ -96,7 +91,6 @@ class MetricsAuthConfigurationTest {
     @AfterEach
     void stop() {
         context.close();
-        client.close();
         server.close();
     }
 

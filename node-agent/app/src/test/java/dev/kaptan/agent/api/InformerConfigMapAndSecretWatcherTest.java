@@ -3,9 +3,9 @@ package dev.kaptan.agent.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -32,8 +32,7 @@ class InformerConfigMapAndSecretWatcherTest {
     private KubernetesClient asNode() {
         var client =
                 KubernetesClientFactory.open(
-                        new Credentials.Explicit(api.server.url(), null, null, null, null),
-                        "kubelet");
+                        new Credentials.Explicit(api.url(), null, null, null, null), "kubelet");
         client.getConfiguration().setImpersonateUsername("system:node:one");
         client.getConfiguration().setImpersonateGroups("system:nodes");
         return client;
@@ -87,9 +86,9 @@ class InformerConfigMapAndSecretWatcherTest {
         Polling.await("both Pods are woken")
                 .until(() -> woken.size() == 2 && value("a").equals("second"));
 
-        long before = api.server.requests();
+        long before = api.requests();
         assertThat(List.of(value("a"), value("b"), value("c"))).containsOnly("second");
-        assertThat(api.server.requests()).isEqualTo(before);
+        assertThat(api.requests()).isEqualTo(before);
     }
 
     @Test
@@ -123,9 +122,9 @@ class InformerConfigMapAndSecretWatcherTest {
         assertThat(woken).containsExactly("b");
 
         watcher.release("b");
-        long before = api.server.requests();
+        long before = api.requests();
         assertThat(value("c")).isEqualTo("second");
-        assertThat(api.server.requests()).as("a new list").isGreaterThan(before);
+        assertThat(api.requests()).as("a new list").isGreaterThan(before);
     }
 
     @Test

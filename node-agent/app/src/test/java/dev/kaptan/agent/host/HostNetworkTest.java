@@ -3,7 +3,6 @@ package dev.kaptan.agent.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
@@ -11,6 +10,7 @@ import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.ingress.IngressClasses;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.ingress.IngressProxy;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ExecResult;
@@ -100,7 +100,7 @@ class MissingRulesTest {
     @Test
     void reportsTheFailureAndDelaysIsolatedPodsUntilRulesWork() throws Exception {
         try (var api = new TestApiServer();
-                var agent = start(api, api.server.url())) {
+                var agent = start(api, api.url())) {
             AgentUnderTest.assignPodCidr(api);
             createPolicy(api, agent);
             Polling.await(TIMEOUT)
@@ -158,6 +158,6 @@ class MissingRulesTest {
     }
 
     private static String condition(TestApiServer api) {
-        return NetworkRulesCondition.message(api.node().getStatus().getConditions());
+        return NetworkRulesCondition.message(AgentUnderTest.node(api).getStatus().getConditions());
     }
 }

@@ -3,11 +3,13 @@ package dev.kaptan.agent.testing;
 import dev.kaptan.agent.boot.AgentConfiguration;
 import dev.kaptan.agent.boot.NodeAgent;
 import dev.kaptan.client.boot.SpringApplicationFactory;
+import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Node;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -77,7 +79,7 @@ public final class AgentUnderTest implements AutoCloseable {
     private static List<String> arguments(
             TestApiServer api, Path directory, TestPki pki, int port) {
         var args = new ArrayList<String>();
-        args.add("--kaptan.client.master=" + api.server.url());
+        args.add("--kaptan.client.master=" + api.url());
         args.add("--kaptan.agent.node-name=" + NODE);
         args.add("--kaptan.agent.data-dir=" + directory);
         args.add("--kaptan.agent.listen=127.0.0.1:" + port);
@@ -89,9 +91,15 @@ public final class AgentUnderTest implements AutoCloseable {
         return args;
     }
 
+    /** Returns the agent's Node once it is registered. */
+    public static @Nullable Node node(TestApiServer api) {
+        return api.client.nodes().withName(NODE).get();
+    }
+
     /** Assigns a Pod CIDR to the agent's Node; returns the Node as it was before. */
     public static Node assignPodCidr(TestApiServer api) throws InterruptedException {
-        var registered = Polling.await(Duration.ofMinutes(1)).until(api::node, Objects::nonNull);
+        var registered =
+                Polling.await(Duration.ofMinutes(1)).until(() -> node(api), Objects::nonNull);
         api.merge(
                 api.client.nodes().withName(NODE),
                 "{\"spec\": {\"podCIDR\": \"10.244.7.0/24\", \"podCIDRs\": [\"10.244.7.0/24\"]}}");

@@ -2,7 +2,7 @@ package dev.kaptan.state.grpc;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kaptan.state.FreePort;
+import dev.kaptan.testing.FreePort;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;

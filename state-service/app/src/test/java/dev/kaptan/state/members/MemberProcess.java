@@ -1,7 +1,7 @@
 package dev.kaptan.state.members;
 
-import dev.kaptan.state.FreePort;
 import dev.kaptan.state.StateApplication;
+import dev.kaptan.testing.FreePort;
 
 import org.jspecify.annotations.Nullable;
 

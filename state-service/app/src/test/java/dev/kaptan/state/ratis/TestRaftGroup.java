@@ -1,10 +1,10 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.FreePort;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.log.ReplicatedStateMachine;
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
 import java.io.IOException;

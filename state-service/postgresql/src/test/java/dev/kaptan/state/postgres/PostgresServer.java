@@ -3,7 +3,7 @@ package dev.kaptan.state.postgres;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 
-import dev.kaptan.state.FreePort;
+import dev.kaptan.testing.FreePort;
 
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;

@@ -11,8 +11,8 @@ import dev.kaptan.etcd.api.LeaseGrantRequest;
 import dev.kaptan.etcd.api.LeaseGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
-import dev.kaptan.state.FreePort;
 import dev.kaptan.state.node.TestStateNode;
+import dev.kaptan.testing.FreePort;
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannelBuilder;

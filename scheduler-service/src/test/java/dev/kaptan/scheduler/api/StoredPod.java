@@ -1,8 +1,5 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.api.http.LoopbackServer;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.reader.PodReader;
@@ -14,16 +11,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Clock;
+/** The Pod {@code default/a} in an API server. */
+final class StoredPod {
+    private final KubernetesClient client;
 
-/** A real API server with one Pod, {@code default/a}. */
-final class SinglePodApiServer implements AutoCloseable {
-    final LoopbackServer server = new LoopbackServer(Clock.systemUTC());
-    final KubernetesClient client =
-            KubernetesClientFactory.open(
-                    new Credentials.Explicit(server.url(), null, null, null, null), "test");
-
-    SinglePodApiServer(@Nullable String nodeName) {
+    /** Creates the Pod. */
+    StoredPod(KubernetesClient client, @Nullable String nodeName) {
+        this.client = client;
         client.resource(
                         new PodBuilder()
                                 .withNewMetadata()
@@ -71,11 +65,5 @@ final class SinglePodApiServer implements AutoCloseable {
                 .filter(condition -> type.equals(condition.getType()))
                 .findFirst()
                 .orElse(null);
-    }
-
-    @Override
-    public void close() {
-        client.close();
-        server.close();
     }
 }

@@ -1,4 +1,4 @@
-package dev.kaptan.gateway;
+package dev.kaptan.testing;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -6,8 +6,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Finds free ports for processes that need their port before they start. */
-public final class FreePorts {
+/** Finds a free port for a process that needs its port number before it starts. */
+public final class FreePort {
 
     /** Below Linux's ephemeral port range. */
     private static final int FIRST = 22_000;
@@ -18,16 +18,16 @@ public final class FreePorts {
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
-    private FreePorts() {}
+    private FreePort() {}
 
     /** Returns a port that is currently free and that subsequent calls do not return. */
-    public static int next() {
+    public static int any() {
         for (int tried = 0; tried < COUNT; tried++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException taken) {
-                // The next one may be free.
+                // In use; try the next port.
             }
         }
         throw new IllegalStateException("no port is free");
