@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
@@ -86,27 +87,28 @@ class SchedulerCacheRandomTest {
     }
 
     private void assertAgrees() {
+        var counts = new HashMap<String, Integer>();
+        nodeOfPod.forEach((uid, node) -> {
+            counts.merge(node, 1, Integer::sum);
+            counts.merge(node + "/" + pods.get(uid).owner(), 1, Integer::sum);
+        });
         NodeTable table = cluster.snapshotFor(TestPods.pod("any")).nodes();
         var seen = new TreeSet<String>();
         for (int i = 0; i < table.size(); i++) {
             seen.add(table.get(i).name());
-            assertAgrees(table.get(i));
+            assertAgrees(table.get(i), counts);
         }
         assertThat(seen).isEqualTo(nodes);
     }
 
-    private void assertAgrees(CachedNode node) {
-        long expected = nodeOfPod.values().stream().filter(node.name()::equals).count();
-        assertThat(node.podCount()).isEqualTo((int) expected);
-        assertThat(node.requested().cpuMillis()).isEqualTo(100 * expected);
-        assertThat(node.scoredMemoryBytes()).isEqualTo(expected << 20);
+    private void assertAgrees(CachedNode node, Map<String, Integer> counts) {
+        long expected = counts.getOrDefault(node.name(), 0);
+        assertEquals(expected, node.podCount());
+        assertEquals(100 * expected, node.requested().cpuMillis());
+        assertEquals(expected << 20, node.scoredMemoryBytes());
         for (String owner : Set.of("o0", "o1", "o2", "o3")) {
-            long own =
-                    pods.values().stream()
-                            .filter(pod -> owner.equals(pod.owner()))
-                            .filter(pod -> node.name().equals(nodeOfPod.get(pod.uid())))
-                            .count();
-            assertThat(node.podsOf(owner)).isEqualTo((int) own);
+            assertEquals(
+                    (int) counts.getOrDefault(node.name() + "/" + owner, 0), node.podsOf(owner));
         }
     }
 }

@@ -2,7 +2,9 @@ package dev.kaptan.scheduler.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimStatus;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 class AllocatedDeviceTrackerTest {
+    private static final Map<Integer, ResourceClaimStatus> STATUSES = new HashMap<>();
 
     private static DeviceId device(int number) {
         return new DeviceId("d", "p", "g" + number);
@@ -22,15 +25,21 @@ class AllocatedDeviceTrackerTest {
      * @param device -1 for none
      */
     private static ResourceClaim claim(String uid, long version, int device) {
-        var status =
-                device < 0
-                        ? "{}"
-                        : "{allocation: {devices: {results: [{driver: d, pool: p, device: g%d}]}}}"
-                                .formatted(device);
-        return DeviceFixtures.read(
-                "metadata: {name: c, uid: %s, resourceVersion: '%d'}\nstatus: %s"
-                        .formatted(uid, version, status),
-                ResourceClaim.class);
+        var metadata = new ObjectMeta();
+        metadata.setName("c");
+        metadata.setUid(uid);
+        metadata.setResourceVersion(Long.toString(version));
+        var claim = new ResourceClaim();
+        claim.setMetadata(metadata);
+        claim.setStatus(STATUSES.computeIfAbsent(device, AllocatedDeviceTrackerTest::status));
+        return claim;
+    }
+
+    private static ResourceClaimStatus status(int device) {
+        String yaml = "allocation: {devices: {results: [{driver: d, pool: p, device: g%d}]}}";
+        return device < 0
+                ? new ResourceClaimStatus()
+                : DeviceFixtures.read(yaml.formatted(device), ResourceClaimStatus.class);
     }
 
     @Test
