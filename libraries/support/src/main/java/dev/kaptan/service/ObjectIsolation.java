@@ -4,10 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -73,13 +71,6 @@ public final class ObjectIsolation<T> {
 
     public <E extends T> void forEach(Collection<E> objects, Consumer<? super E> work) {
         objects.forEach(each -> run(each, () -> work.accept(each)));
-    }
-
-    /** Returns the results in order, without those of the objects that fail. */
-    public <E extends T, R> List<R> map(Collection<E> objects, Function<? super E, R> work) {
-        var results = new ArrayList<R>();
-        forEach(objects, each -> results.add(work.apply(each)));
-        return results;
     }
 
     private void fail(T object, RuntimeException cause) {

@@ -20,8 +20,9 @@ class ObjectIsolationTest {
     @Test
     void aFailingObjectIsSkippedAndReportedOnceUntilItHasRecovered() {
         for (int sync = 0; sync < 2; sync++) {
-            assertThat(isolation.map(List.of("1", "x", "2"), Integer::parseInt))
-                    .containsExactly(1, 2);
+            var parsed = new ArrayList<Integer>();
+            isolation.forEach(List.of("1", "x", "2"), text -> parsed.add(Integer.parseInt(text)));
+            assertThat(parsed).containsExactly(1, 2);
             assertThat(isolation.endSync()).isFalse();
         }
         assertThat(reported).containsExactly("x");

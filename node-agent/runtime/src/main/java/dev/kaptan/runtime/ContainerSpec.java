@@ -61,47 +61,6 @@ public record ContainerSpec(
         devices = List.copyOf(devices);
     }
 
-    /** Creates a spec without devices or a target container. */
-    public ContainerSpec(
-            PodIdentity pod,
-            String name,
-            int attempt,
-            String imageId,
-            String imageReference,
-            @Nullable List<String> command,
-            @Nullable List<String> args,
-            List<EnvironmentVariable> env,
-            @Nullable String workingDir,
-            List<Mount> mounts,
-            ContainerResources resources,
-            SecurityContext security,
-            boolean stdin,
-            boolean stdinOnce,
-            boolean tty,
-            @Nullable String stopSignal,
-            Map<String, String> labels) {
-        this(
-                pod,
-                name,
-                attempt,
-                imageId,
-                imageReference,
-                command,
-                args,
-                env,
-                workingDir,
-                mounts,
-                resources,
-                security,
-                stdin,
-                stdinOnce,
-                tty,
-                stopSignal,
-                labels,
-                null,
-                List.of());
-    }
-
     public ContainerSpec with(ContainerResources other) {
         return with(env, mounts, other, targetContainerId, devices);
     }

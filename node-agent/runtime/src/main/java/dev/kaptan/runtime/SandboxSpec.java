@@ -52,75 +52,6 @@ public record SandboxSpec(
         }
     }
 
-    /** Creates a spec for the engine's default runtime. */
-    public SandboxSpec(
-            PodIdentity pod,
-            int attempt,
-            @Nullable String hostname,
-            boolean hostNetwork,
-            boolean hostPid,
-            boolean hostIpc,
-            boolean shareProcessNamespace,
-            boolean privileged,
-            List<PortMapping> hostPorts,
-            @Nullable String cgroupParent,
-            Map<String, String> sysctls,
-            Map<String, String> labels) {
-        this(
-                pod,
-                attempt,
-                hostname,
-                hostNetwork,
-                hostPid,
-                hostIpc,
-                shareProcessNamespace,
-                privileged,
-                hostPorts,
-                cgroupParent,
-                sysctls,
-                labels,
-                null,
-                false);
-    }
-
-    /** Returns a copy with another runtime handler. */
-    public SandboxSpec withRuntimeHandler(@Nullable String other) {
-        return new SandboxSpec(
-                pod,
-                attempt,
-                hostname,
-                hostNetwork,
-                hostPid,
-                hostIpc,
-                shareProcessNamespace,
-                privileged,
-                hostPorts,
-                cgroupParent,
-                sysctls,
-                labels,
-                other,
-                userNamespace);
-    }
-
-    /** Returns a copy with its own user namespace. */
-    public SandboxSpec withUserNamespace() {
-        return new SandboxSpec(
-                pod,
-                attempt,
-                hostname,
-                hostNetwork,
-                hostPid,
-                hostIpc,
-                shareProcessNamespace,
-                privileged,
-                hostPorts,
-                cgroupParent,
-                sysctls,
-                labels,
-                runtimeHandler,
-                true);
-    }
-
     /** Returns a copy with another parent cgroup and other labels. */
     public SandboxSpec withCgroupParent(String parent, Map<String, String> otherLabels) {
         return new SandboxSpec(
@@ -144,6 +75,6 @@ public record SandboxSpec(
     public static SandboxSpec plain(PodIdentity pod, int attempt) {
         return new SandboxSpec(
                 pod, attempt, null, false, false, false, false, false, List.of(), null, Map.of(),
-                Map.of());
+                Map.of(), null, false);
     }
 }

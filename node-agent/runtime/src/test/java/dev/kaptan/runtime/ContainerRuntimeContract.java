@@ -93,7 +93,7 @@ public abstract class ContainerRuntimeContract {
     @Test
     void runsASandboxWithAUserNamespaceOnlyIfItReportsSupport() {
         runtime.updatePodCidr(podCidr());
-        var spec = SandboxSpec.plain(pod, 0).withUserNamespace();
+        var spec = TestSpecs.withUserNamespace(pod);
         if (runtime.info().handlers().stream().anyMatch(RuntimeHandler::userNamespaces)) {
             assertThat(runtime.runSandbox(spec)).isNotBlank();
         } else {
@@ -126,7 +126,9 @@ public abstract class ContainerRuntimeContract {
                         List.of(),
                         null,
                         Map.of(),
-                        Map.of("colour", "red"));
+                        Map.of("colour", "red"),
+                        null,
+                        false);
         runtime.runSandbox(spec);
         assertThat(runtime.sandboxes())
                 .singleElement()

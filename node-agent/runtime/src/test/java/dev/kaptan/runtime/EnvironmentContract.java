@@ -80,7 +80,7 @@ public abstract class EnvironmentContract {
         var spec =
                 new SandboxSpec(
                         pod, 0, null, false, false, false, false, false, List.of(), null, sysctls,
-                        Map.of());
+                        Map.of(), null, false);
         String id = start(runtime.runSandbox(spec), forever());
 
         assertThat(sh(id, "cat /proc/sys/net/ipv4/ip_unprivileged_port_start")).isEqualTo("500\n");
@@ -91,7 +91,7 @@ public abstract class EnvironmentContract {
         var spec =
                 new SandboxSpec(
                         pod, 0, "web", false, false, false, false, false, List.of(), null, Map.of(),
-                        Map.of());
+                        Map.of(), null, false);
         String id = start(runtime.runSandbox(spec), forever());
 
         assertThat(sh(id, "grep -E 'Umask|CapEff|CapInh|Seccomp:' /proc/1/status"))

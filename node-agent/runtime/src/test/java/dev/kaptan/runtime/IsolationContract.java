@@ -146,7 +146,7 @@ public abstract class IsolationContract extends EnvironmentContract {
         var spec =
                 new SandboxSpec(
                         pod, 0, null, false, false, false, false, true, List.of(), null, Map.of(),
-                        Map.of());
+                        Map.of(), null, false);
         String sandbox = runtime.runSandbox(spec);
         try {
             String id = start(sandbox, TestSpecs.with(forever(), security));
@@ -373,7 +373,7 @@ public abstract class IsolationContract extends EnvironmentContract {
         var spec =
                 new SandboxSpec(
                         pod, 0, null, true, true, true, false, false, List.of(), null, Map.of(),
-                        Map.of());
+                        Map.of(), null, false);
         String id = start(runtime.runSandbox(spec), forever());
         for (String namespace : List.of("net", "pid", "ipc")) {
             String inside = sh(id, "readlink /proc/self/ns/" + namespace).strip();
@@ -398,17 +398,17 @@ public abstract class IsolationContract extends EnvironmentContract {
                         List.of(),
                         null,
                         Map.of("net.ipv4.ip_forward", "0"),
-                        Map.of()));
+                        Map.of(),
+                        null,
+                        false));
     }
 
     /** Every engine under this contract has {@code runc}. */
     @Test
     void runsASandboxWithTheRequestedHandlerOrRejectsIt() {
-        var plain = SandboxSpec.plain(pod, 0);
-        String id = start(runtime.runSandbox(plain.withRuntimeHandler("runc")), forever());
+        String id = start(runtime.runSandbox(TestSpecs.withRuntimeHandler(pod, "runc")), forever());
         assertThat(sh(id, "echo here")).isEqualTo("here\n");
-        var other =
-                SandboxSpec.plain(TestSpecs.pod("other"), 0).withRuntimeHandler("no-such-runtime");
+        var other = TestSpecs.withRuntimeHandler(TestSpecs.pod("other"), "no-such-runtime");
         assertThatThrownBy(() -> runtime.runSandbox(other))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("no-such-runtime");

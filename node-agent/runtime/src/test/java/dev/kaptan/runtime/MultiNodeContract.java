@@ -139,6 +139,8 @@ public abstract class MultiNodeContract {
                 List.of(new PortMapping(PortMapping.Protocol.TCP, port, 8080, "127.0.0.1")),
                 null,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null,
+                false);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,7 +40,9 @@ public final class TestSpecs {
                 false,
                 false,
                 null,
-                Map.of("restarts", Integer.toString(attempt)));
+                Map.of("restarts", Integer.toString(attempt)),
+                null,
+                List.of());
     }
 
     public static ContainerSpec with(ContainerSpec spec, SecurityContext security) {
@@ -59,7 +63,9 @@ public final class TestSpecs {
                 spec.stdinOnce(),
                 spec.tty(),
                 spec.stopSignal(),
-                spec.labels());
+                spec.labels(),
+                null,
+                List.of());
     }
 
     public static ContainerSpec with(ContainerSpec spec, ContainerResources resources) {
@@ -80,7 +86,9 @@ public final class TestSpecs {
                 spec.stdinOnce(),
                 spec.tty(),
                 spec.stopSignal(),
-                spec.labels());
+                spec.labels(),
+                null,
+                List.of());
     }
 
     public static ContainerSpec with(ContainerSpec spec, List<Mount> mounts) {
@@ -101,7 +109,9 @@ public final class TestSpecs {
                 spec.stdinOnce(),
                 spec.tty(),
                 spec.stopSignal(),
-                spec.labels());
+                spec.labels(),
+                null,
+                List.of());
     }
 
     public static ContainerSpec interactive(ContainerSpec spec, boolean tty) {
@@ -131,6 +141,35 @@ public final class TestSpecs {
                 once,
                 tty,
                 spec.stopSignal(),
-                spec.labels());
+                spec.labels(),
+                null,
+                List.of());
+    }
+
+    public static SandboxSpec withRuntimeHandler(PodIdentity pod, String handler) {
+        return isolated(pod, handler, false);
+    }
+
+    public static SandboxSpec withUserNamespace(PodIdentity pod) {
+        return isolated(pod, null, true);
+    }
+
+    private static SandboxSpec isolated(
+            PodIdentity pod, @Nullable String handler, boolean userNamespace) {
+        return new SandboxSpec(
+                pod,
+                0,
+                null,
+                false,
+                false,
+                false,
+                false,
+                false,
+                List.of(),
+                null,
+                Map.of(),
+                Map.of(),
+                handler,
+                userNamespace);
     }
 }

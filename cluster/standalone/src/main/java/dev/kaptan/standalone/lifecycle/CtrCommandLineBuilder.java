@@ -2,16 +2,11 @@ package dev.kaptan.standalone.lifecycle;
 
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
-import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Builds {@code ctr} command lines for a cluster's embedded containerd. */
 public record CtrCommandLineBuilder(DataDirectoryLayout layout) {
-
-    public boolean isInstalled() {
-        return Files.exists(layout.engine().resolve("ctr"));
-    }
 
     /** Returns a command line for the containerd namespace that holds the Pods. */
     public List<String> command(String... arguments) {

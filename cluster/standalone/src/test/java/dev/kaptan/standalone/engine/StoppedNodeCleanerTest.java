@@ -54,7 +54,9 @@ class StoppedNodeCleanerTest {
                 List.of(),
                 null,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null,
+                false);
     }
 
     /** Returns a runtime that stops no sandbox until it has been called for all of them. */

@@ -21,6 +21,7 @@ import dev.kaptan.agent.volume.KubeletManagedFileWriter;
 import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.agent.volume.ProjectedTokenCache;
 import dev.kaptan.agent.volume.RecursiveReadOnlyResolver;
+import dev.kaptan.agent.volume.VolumeBackends;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.LocalPodHost;
 import dev.kaptan.agent.worker.PodHost;
@@ -90,12 +91,13 @@ final class PodHostParts {
                         directories,
                         base.configSource,
                         configWatcher,
-                        resources,
-                        tokens,
-                        new CertificateProjector(new CertificateApiClient(client), clock),
-                        new ApiPersistentVolumeReader(client),
-                        plugins.csiVolumes,
-                        imageVolumes,
+                        new VolumeBackends(
+                                resources,
+                                tokens,
+                                new CertificateProjector(new CertificateApiClient(client), clock),
+                                new ApiPersistentVolumeReader(client),
+                                plugins.csiVolumes,
+                                imageVolumes),
                         mountMetrics);
 
         if (properties.simulated()) {

@@ -66,7 +66,9 @@ public final class ContainerSpecFactory {
                 Boolean.TRUE.equals(spec.getStdinOnce()),
                 Boolean.TRUE.equals(spec.getTty()),
                 spec.getLifecycle() == null ? null : spec.getLifecycle().getStopSignal(),
-                labels(pod, container, instanceConfig));
+                labels(pod, container, instanceConfig),
+                null,
+                List.of());
     }
 
     private static @Nullable List<String> expanded(

@@ -150,7 +150,7 @@ public final class HelperContainerHostAccess
                 runtime.runSandbox(
                         new SandboxSpec(
                                 identity, 0, null, true, hostPid, false, false, false, List.of(),
-                                null, Map.of(), Map.of()));
+                                null, Map.of(), Map.of(), null, false));
         var reference = BuiltInImage.PAUSE.reference();
         var image = runtime.image(reference);
         if (image == null) {
@@ -187,7 +187,9 @@ public final class HelperContainerHostAccess
                                 false,
                                 false,
                                 null,
-                                Map.of()));
+                                Map.of(),
+                                null,
+                                List.of()));
         runtime.startContainer(id);
         return id;
     }

@@ -3,10 +3,8 @@ package dev.kaptan.agent.volume;
 import dev.kaptan.agent.csi.CsiMounter;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.ConfigMapAndSecretWatcher;
-import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
-import dev.kaptan.agent.reference.ResourceFieldResolver;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.runtime.host.HostMounts;
@@ -51,24 +49,17 @@ public final class VolumeManager {
             PodDirectories directories,
             ConfigMapAndSecretSource configSource,
             ConfigMapAndSecretWatcher watcher,
-            ResourceFieldResolver resources,
-            ProjectedTokenCache tokens,
-            CertificateProjector certificates,
-            PersistentVolumeReader claims,
-            CsiMounter drivers,
-            ImageVolumeStore images,
+            VolumeBackends backends,
             VolumeOperationListener listener) {
         this.listener = listener;
         this.directories = directories;
-        this.plugins =
-                new VolumePluginRegistry(
-                        directories, resources, tokens, certificates, claims, drivers, images);
+        this.plugins = new VolumePluginRegistry(directories, backends);
         this.configSource = configSource;
         this.watcher = watcher;
-        this.tokens = tokens;
-        this.certificates = certificates;
-        this.drivers = drivers;
-        this.images = images;
+        this.tokens = backends.tokens();
+        this.certificates = backends.certificates();
+        this.drivers = backends.drivers();
+        this.images = backends.images();
     }
 
     /**

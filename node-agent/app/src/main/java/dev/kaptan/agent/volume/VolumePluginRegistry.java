@@ -1,9 +1,6 @@
 package dev.kaptan.agent.volume;
 
-import dev.kaptan.agent.csi.CsiMounter;
-import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodConfigException;
-import dev.kaptan.agent.reference.ResourceFieldResolver;
 
 import io.fabric8.kubernetes.api.model.Volume;
 
@@ -13,27 +10,22 @@ import java.util.List;
 final class VolumePluginRegistry {
     private final List<VolumePlugin> all;
 
-    VolumePluginRegistry(
-            PodDirectories directories,
-            ResourceFieldResolver resources,
-            ProjectedTokenCache tokens,
-            CertificateProjector certificates,
-            PersistentVolumeReader claims,
-            CsiMounter drivers,
-            ImageVolumeStore images) {
-        var fields = new DownwardApiProjector(resources);
+    VolumePluginRegistry(PodDirectories directories, VolumeBackends backends) {
+        var fields = new DownwardApiProjector(backends.resources());
         all =
                 List.of(
                         new EmptyDirVolumePlugin(directories),
-                        new HostPathVolumePlugin(drivers.directory(), directories.logs()),
+                        new HostPathVolumePlugin(
+                                backends.drivers().directory(), directories.logs()),
                         new ConfigMapVolumePlugin(directories),
                         new SecretVolumePlugin(directories),
                         new DownwardApiVolumePlugin(directories, fields),
-                        new ProjectedVolumePlugin(directories, fields, tokens, certificates),
+                        new ProjectedVolumePlugin(
+                                directories, fields, backends.tokens(), backends.certificates()),
                         new NfsVolumePlugin(directories),
-                        new CsiInlineVolumePlugin(drivers),
-                        new ImageVolumePlugin(images),
-                        new PvcVolumePlugin(directories, claims, drivers));
+                        new CsiInlineVolumePlugin(backends.drivers()),
+                        new ImageVolumePlugin(backends.images()),
+                        new PvcVolumePlugin(directories, backends.claims(), backends.drivers()));
     }
 
     /**

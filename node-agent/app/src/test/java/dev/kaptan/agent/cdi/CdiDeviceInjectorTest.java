@@ -43,7 +43,9 @@ class CdiDeviceInjectorTest {
                     false,
                     false,
                     null,
-                    Map.of());
+                    Map.of(),
+                    null,
+                    List.of());
 
     @TempDir Path directory;
     private Path first;

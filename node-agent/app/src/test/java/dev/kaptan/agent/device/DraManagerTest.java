@@ -174,7 +174,9 @@ class DraManagerTest {
                 false,
                 false,
                 null,
-                Map.of());
+                Map.of(),
+                null,
+                List.of());
     }
 
     private static List<EnvironmentVariable> env(DraManager devices, Pod pod) {

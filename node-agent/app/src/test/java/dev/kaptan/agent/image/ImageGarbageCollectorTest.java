@@ -114,7 +114,9 @@ class ImageGarbageCollectorTest {
                         false,
                         false,
                         null,
-                        Map.of()));
+                        Map.of(),
+                        null,
+                        List.of()));
     }
 
     private List<String> remainingTags() {

@@ -87,12 +87,13 @@ class VolumeManagerTest {
                         directories,
                         configSource,
                         uid -> configSource,
-                        new ResourceFieldResolver(Map::of),
-                        new ProjectedTokenCache(source, clock),
-                        new CertificateProjector(new FakeCertificateSource(), clock),
-                        new FakePersistentVolumeReader(),
-                        new CsiNodeFixture(data.resolve("kubelet")).volumes(),
-                        images(configSource, clock),
+                        new VolumeBackends(
+                                new ResourceFieldResolver(Map::of),
+                                new ProjectedTokenCache(source, clock),
+                                new CertificateProjector(new FakeCertificateSource(), clock),
+                                new FakePersistentVolumeReader(),
+                                new CsiNodeFixture(data.resolve("kubelet")).volumes(),
+                                images(configSource, clock)),
                         (type, took, succeeded) -> created.add(type + " " + succeeded));
     }
 

@@ -6,7 +6,6 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Mount;
 import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.PodIdentity;
-import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
 
@@ -111,7 +110,7 @@ class UserNamespaceIT {
     }
 
     private static String run(ContainerRuntime runtime, PodIdentity pod, Mount... mounts) {
-        String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0).withUserNamespace());
+        String sandbox = runtime.runSandbox(TestSpecs.withUserNamespace(pod));
         var spec = TestSpecs.container(pod, runtime.image(TestSpecs.BUSYBOX), TestCommands.FOREVER);
         String id = runtime.createContainer(sandbox, TestSpecs.with(spec, List.of(mounts)));
         runtime.startContainer(id);

@@ -91,7 +91,7 @@ class DockerContainerClientIT {
         assertThat(runtime.info().handlers())
                 .extracting(RuntimeHandler::name)
                 .contains("", "runc", OTHER_RUNTIME);
-        var spec = SandboxSpec.plain(pod, 0).withRuntimeHandler(OTHER_RUNTIME);
+        var spec = TestSpecs.withRuntimeHandler(pod, OTHER_RUNTIME);
         String sandbox = runtime.runSandbox(spec);
         String id =
                 runtime.createContainer(

@@ -101,10 +101,6 @@ public final class Schema {
         return target().additionalProperties();
     }
 
-    public List<String> required() {
-        return target().required();
-    }
-
     /** Returns the allowed values, or an empty list if they are unrestricted. */
     public List<JsonNode> enumeration() {
         return target().enumeration();

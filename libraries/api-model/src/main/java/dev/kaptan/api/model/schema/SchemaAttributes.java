@@ -21,7 +21,6 @@ record SchemaAttributes(
         Map<String, Schema> properties,
         @Nullable Schema items,
         @Nullable Schema additionalProperties,
-        List<String> required,
         List<JsonNode> enumeration,
         @Nullable JsonNode defaultValue,
         boolean intOrString,
@@ -39,7 +38,7 @@ record SchemaAttributes(
                 properties.isEmpty()
                         ? Map.of()
                         : Collections.unmodifiableMap(new LinkedHashMap<>(properties));
-        required = List.copyOf(required);
+
         enumeration = List.copyOf(enumeration);
         listMapKeys = List.copyOf(listMapKeys);
         patchStrategies = Set.copyOf(patchStrategies);

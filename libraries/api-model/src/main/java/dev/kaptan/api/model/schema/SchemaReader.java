@@ -63,7 +63,6 @@ public final class SchemaReader {
                 properties(json.path("properties")),
                 json.has("items") ? read(json.get("items")) : null,
                 additionalProperties(json.path("additionalProperties")),
-                Json.strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 json.get("default"),
                 intOrString,

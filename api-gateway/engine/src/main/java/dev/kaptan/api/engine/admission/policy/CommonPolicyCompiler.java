@@ -27,11 +27,6 @@ final class CommonPolicyCompiler {
 
     private static final Set<String> SCALARS = Set.of("bool", "int", "uint", "double", "string");
 
-    /** Reads one element of a list in the spec. */
-    interface ElementReader {
-        void read(String path, ObjectNode json);
-    }
-
     private final String name;
     private final Field spec;
     private final Map<String, DeclaredType> known = new LinkedHashMap<>();

@@ -5,6 +5,7 @@ import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ReviewVersionsValidation;
+import dev.kaptan.api.model.validation.WebhookClientConfigValidation;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,19 +1,18 @@
-package dev.kaptan.api.model.builtin.extension;
+package dev.kaptan.api.model.validation;
 
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.validation.Field;
 
 import java.net.URI;
 
 /** Validates a webhook's {@code clientConfig}: a URL or a Service reference. */
-final class WebhookClientConfigValidation {
+public final class WebhookClientConfigValidation {
 
     private static final String FORMAT_HINT = "; desired format: https://host[/path]";
     private static final int HTTPS = 443;
 
     private WebhookClientConfigValidation() {}
 
-    static void validate(Field client) {
+    public static void validate(Field client) {
         if (client.has("url") == client.has("service")) {
             client.required("exactly one of url or service is required");
         } else if (client.has("url")) {
