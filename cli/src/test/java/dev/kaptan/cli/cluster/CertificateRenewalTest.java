@@ -23,7 +23,7 @@ class CertificateRenewalTest {
 
     @Test
     void aRunningClusterRenewsCertificatesThatExpireSoon() throws Exception {
-        try (var cluster = LocalCluster.start(directory.resolve("data"), 1)) {
+        try (var cluster = InProcessCluster.simulated(directory.resolve("data"), 1)) {
             var server = URI.create(cluster.options().server());
             var data = cluster.options().dataDirectory();
             var soon = Instant.now().plus(Duration.ofDays(20));

@@ -38,12 +38,12 @@ class ConformanceTest {
                             + " subpath");
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static InMemoryConformanceRun run;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new InMemoryCluster(directory, new ShellScript());
+        cluster = InProcessCluster.scripted(directory, new ShellScript());
         run = new InMemoryConformanceRun(cluster, testNames());
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+import static dev.kaptan.cli.cluster.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,14 +38,14 @@ class CsiDriverTest {
     private static final String NAME = "directory.example";
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static KubernetesClient client;
     private static FakeCsiNodeService volumes;
     private static FakeCsiDriver driver;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new InMemoryCluster(directory, ContainerScript.runningForever());
+        cluster = InProcessCluster.scripted(directory, ContainerScript.runningForever());
         client = cluster.client();
         var kubelet = directory.resolve("nodes/node-1/kubelet");
         volumes = new FakeCsiNodeService("id-1", kubelet, directory.resolve("disks"), false);

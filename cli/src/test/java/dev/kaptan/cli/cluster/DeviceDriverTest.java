@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+import static dev.kaptan.cli.cluster.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +36,7 @@ class DeviceDriverTest {
 
     @TempDir Path directory;
     private final Map<String, List<EnvironmentVariable>> started = new ConcurrentHashMap<>();
-    private InMemoryCluster cluster;
+    private InProcessCluster cluster;
     private KubernetesClient client;
     private FakeDraService devices;
     private FakeDraDriver driver;
@@ -46,7 +46,7 @@ class DeviceDriverTest {
         var cdi = Files.createDirectory(directory.resolve("cdi"));
         System.setProperty(CDI, cdi.toString());
         cluster =
-                new InMemoryCluster(
+                InProcessCluster.scripted(
                         directory,
                         spec -> {
                             started.put(spec.pod().name(), spec.env());

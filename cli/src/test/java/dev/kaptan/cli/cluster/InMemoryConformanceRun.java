@@ -16,9 +16,10 @@ final class InMemoryConformanceRun implements AutoCloseable {
     private final ScheduledExecutorService engine = Executors.newSingleThreadScheduledExecutor();
     private final ConformanceRun run;
 
-    InMemoryConformanceRun(InMemoryCluster cluster, List<String> testNames) {
-        cluster.runtime().withFailingPull("example.invalid/none:1", "no such host");
-        engine.scheduleWithFixedDelay(cluster.runtime()::settle, 0, 100, TimeUnit.MILLISECONDS);
+    InMemoryConformanceRun(InProcessCluster cluster, List<String> testNames) {
+        cluster.scripted().runtime().withFailingPull("example.invalid/none:1", "no such host");
+        engine.scheduleWithFixedDelay(
+                cluster.scripted().runtime()::settle, 0, 100, TimeUnit.MILLISECONDS);
         run = new ConformanceRun(cluster.client(), testNames, PARALLELISM);
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+import static dev.kaptan.cli.cluster.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,7 @@ class IngressesTest {
 
     @Test
     void anIngressGetsItsClassAndTheSharedAddress(@TempDir Path directory) throws Exception {
-        try (var cluster = new InMemoryCluster(directory, ContainerScript.runningForever())) {
+        try (var cluster = InProcessCluster.scripted(directory, ContainerScript.runningForever())) {
             var client = cluster.client();
             await(
                     "the default class",

@@ -38,14 +38,15 @@ import java.util.List;
 class JoinTest {
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static BootstrapResourceCreator objects;
     private static String ca;
 
     @BeforeAll
     static void start() throws Exception {
         cluster =
-                new InMemoryCluster(directory.resolve("cluster"), ContainerScript.runningForever());
+                InProcessCluster.scripted(
+                        directory.resolve("cluster"), ContainerScript.runningForever());
         ca = Files.readString(directory.resolve("cluster/pki/ca.crt"));
         objects = new BootstrapResourceCreator(cluster.client());
         objects.enableJoin(cluster.server().toString(), ca, "10.244.0.0/16", "10.96.0.0/16");
@@ -59,7 +60,7 @@ class JoinTest {
     /** Creates a token and waits until cluster-info is signed for it. */
     private static BootstrapToken token(Duration ttl) {
         var token = objects.create(ttl, Instant.now(), new SecureRandom());
-        InMemoryCluster.await(
+        TestCluster.await(
                 "a signature by " + token,
                 () ->
                         cluster.client()
@@ -101,9 +102,9 @@ class JoinTest {
             found.getData().put("expiration", "MTk3MC0wMS0wMVQwMDowMDowMFo="); // 1970
             return found;
         });
-        InMemoryCluster.await("its end", secret::get, found -> found == null);
+        TestCluster.await("its end", secret::get, found -> found == null);
         var late = discovery(token, CaCertHash.of(ca).text());
-        InMemoryCluster.await(
+        TestCluster.await(
                 "the end of its signature",
                 () -> {
                     try {
@@ -207,7 +208,7 @@ class JoinTest {
     @Test
     void rejectsANodeNameThatIsInUse() {
         var token = token(Duration.ofHours(1));
-        InMemoryCluster.await(
+        TestCluster.await(
                 "node-1 is ready",
                 () -> cluster.client().nodes().withName("node-1").get().getStatus(),
                 status ->

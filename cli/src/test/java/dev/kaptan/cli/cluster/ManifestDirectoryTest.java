@@ -28,13 +28,13 @@ import java.util.Objects;
 class ManifestDirectoryTest {
 
     @TempDir static Path directory;
-    private static LocalCluster cluster;
+    private static InProcessCluster cluster;
 
     @TempDir private Path folder;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = LocalCluster.start(directory.resolve("data"), 1);
+        cluster = InProcessCluster.simulated(directory.resolve("data"), 1);
     }
 
     @AfterAll
@@ -79,7 +79,7 @@ class ManifestDirectoryTest {
     }
 
     private static void await(String what, String namespace, String name, @Nullable String value) {
-        InMemoryCluster.await(
+        TestCluster.await(
                 what, () -> String.valueOf(value(namespace, name)), String.valueOf(value)::equals);
     }
 
@@ -150,8 +150,7 @@ class ManifestDirectoryTest {
             write("a.yaml", map("default", "kept", "3"));
             Files.delete(folder.resolve("b.yaml"));
             await("a correction", "default", "kept", "3");
-            InMemoryCluster.await(
-                    "a report without mistakes", this::reported, all -> all.size() == 1);
+            TestCluster.await("a report without mistakes", this::reported, all -> all.size() == 1);
         }
     }
 
@@ -219,14 +218,14 @@ class ManifestDirectoryTest {
             write("none.yaml", "");
             Files.delete(folder.resolve("role.yaml"));
             Files.delete(folder.resolve("crd.yaml"));
-            InMemoryCluster.await(
+            TestCluster.await(
                     "a report of no objects",
                     this::reported,
                     List.of("0 objects from " + folder)::equals);
             assertThat(client().rbac().clusterRoles().withName("rower").get()).isNull();
             assertThat(exists("harbour")).isFalse();
             assertThat(exists("taken-over")).isTrue();
-            InMemoryCluster.await(
+            TestCluster.await(
                     "the end of the definition",
                     () ->
                             client().apiextensions()
@@ -247,7 +246,7 @@ class ManifestDirectoryTest {
 
     private static void replaceWithUnmanagedNamespace(String namespace) {
         client().namespaces().withName(namespace).delete();
-        InMemoryCluster.await(
+        TestCluster.await(
                 "the end of " + namespace,
                 () -> client().namespaces().withName(namespace).get() == null,
                 gone -> gone);
@@ -270,13 +269,13 @@ class ManifestDirectoryTest {
 
             var manifest = Files.readString(place.resolve("a.yaml"));
             Files.delete(place.resolve("a.yaml"));
-            InMemoryCluster.await(
+            TestCluster.await(
                     "a report of an empty folder",
                     this::reported,
                     all -> all.getFirst().contains("has no manifests"));
             assertThat(value("default", "mounted")).isEqualTo("1");
             Files.writeString(place.resolve("a.yaml"), manifest);
-            InMemoryCluster.await(
+            TestCluster.await(
                     "a report of its objects",
                     this::reported,
                     List.of("1 objects from " + place)::equals);

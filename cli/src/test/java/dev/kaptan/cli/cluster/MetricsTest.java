@@ -61,16 +61,16 @@ class MetricsTest {
             """;
 
     @TempDir static Path folder;
-    private static LocalCluster cluster;
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = LocalCluster.start(folder.resolve("data"), 1);
+        cluster = InProcessCluster.simulated(folder.resolve("data"), 1);
         cluster.client()
                 .load(new ByteArrayInputStream(OBJECTS.getBytes(StandardCharsets.UTF_8)))
                 .create();
         var pod = cluster.client().pods().inNamespace("default").withName("web");
-        InMemoryCluster.await(
+        TestCluster.await(
                 "the Pod runs",
                 () -> String.valueOf(pod.get().getStatus().getPhase()),
                 "Running"::equals);
@@ -113,7 +113,7 @@ class MetricsTest {
 
     /** A series appears only after its first event, so this scrapes repeatedly. */
     private static void awaitSeries(String server, String path, String... series) {
-        InMemoryCluster.await(
+        TestCluster.await(
                 server + path + " shows all series; missing",
                 () -> {
                     var text = get("scraper", server, path).body();
@@ -154,7 +154,7 @@ class MetricsTest {
                     case "kubelet" -> agent() + "/metrics";
                     default -> agent() + "/metrics/cadvisor";
                 };
-        InMemoryCluster.await(
+        TestCluster.await(
                 place + " shows all metrics; missing",
                 () -> {
                     var there = names(get("scraper", place, "").body());
@@ -207,7 +207,7 @@ class MetricsTest {
 
     /** A busy API server may respond with 503 at first. */
     private static void awaitStatusCode(int code, String account, String path) {
-        InMemoryCluster.await(
+        TestCluster.await(
                 "the answer to " + account + " for " + path,
                 () -> get(account, agent(), path).code(),
                 found -> found == code);

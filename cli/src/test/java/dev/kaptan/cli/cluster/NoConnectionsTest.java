@@ -78,7 +78,7 @@ class NoConnectionsTest {
     private static void useEveryComponent(KubernetesClient admin) {
         admin.resourceList(POD_WITH_CLAIM).inNamespace("default").create();
         admin.pods().inNamespace("default").withName("app").waitUntilReady(2, TimeUnit.MINUTES);
-        InMemoryCluster.await(
+        TestCluster.await(
                 "usage",
                 () -> admin.raw("/apis/metrics.k8s.io/v1/nodes"),
                 usage -> usage.contains("node-1"));

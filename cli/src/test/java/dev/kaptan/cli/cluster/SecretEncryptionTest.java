@@ -43,7 +43,7 @@ class SecretEncryptionTest {
 
     private static final String PASSWORD = "correct horse battery staple";
 
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
 
     @TempDir static Path directory;
     private static KubernetesClient client;
@@ -53,16 +53,16 @@ class SecretEncryptionTest {
     @BeforeAll
     static void start() throws Exception {
         cluster =
-                new InMemoryCluster(
+                InProcessCluster.scripted(
                         directory,
                         ContainerScript.runningForever(),
                         Map.of("kaptan.state.snapshot-every", "1MB"),
                         starting -> starting.components.start());
-        pki = cluster.settings.pki();
-        store = cluster.preset.members().findFirst().orElseThrow();
+        pki = cluster.scripted().settings.pki();
+        store = cluster.scripted().preset.members().findFirst().orElseThrow();
         client = cluster.client();
         Files.createDirectories(directory.resolve("run"));
-        new StoreEndpointsFile(directory).write(cluster.settings.options().store(pki));
+        new StoreEndpointsFile(directory).write(cluster.scripted().settings.options().store(pki));
     }
 
     @AfterAll
@@ -148,8 +148,7 @@ class SecretEncryptionTest {
                 .create();
         create("large", (PASSWORD + " ").repeat(30_000));
         create("larger", (PASSWORD + " ").repeat(30_000));
-        InMemoryCluster.await(
-                "a snapshot", () -> snapshots(storedFiles()), found -> !found.isEmpty());
+        TestCluster.await("a snapshot", () -> snapshots(storedFiles()), found -> !found.isEmpty());
         var backup = directory.resolve("backup");
         assertThat(
                         kaptan(

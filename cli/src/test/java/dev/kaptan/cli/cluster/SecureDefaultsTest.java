@@ -46,7 +46,7 @@ class SecureDefaultsTest {
         // The mode that the launcher sets.
         Path data = Files.createDirectory(directory.resolve("data"));
         mode(data, "rwx------");
-        try (var cluster = LocalCluster.start(data, 1)) {
+        try (var cluster = InProcessCluster.simulated(data, 1)) {
             assertThat(failedChecks(data)).containsExactly("1.2.16");
             assertThat(check(data)).isZero();
 
@@ -56,7 +56,7 @@ class SecureDefaultsTest {
                                     INSECURE_OBJECTS.getBytes(StandardCharsets.UTF_8)))
                     .create();
             mode(data.resolve("pki/ca.key"), "rw-r--r--");
-            InMemoryCluster.await(
+            TestCluster.await(
                     "findings",
                     () -> failedChecks(data),
                     found -> found.containsAll(List.of("1.1.21", "1.2.1", "5.1.4", "5.2.3")));

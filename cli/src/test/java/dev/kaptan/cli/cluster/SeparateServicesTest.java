@@ -15,13 +15,13 @@ class SeparateServicesTest {
 
     @Test
     void aDeploymentBecomesAvailable(@TempDir Path directory) throws Exception {
-        InMemoryCluster.Startup separately =
-                cluster -> {
-                    cluster.startApiServer();
-                    cluster.startSeparateServices();
+        ScriptedComponents.Startup separately =
+                starting -> {
+                    starting.startApiServer();
+                    starting.startSeparateServices();
                 };
         try (var cluster =
-                new InMemoryCluster(
+                InProcessCluster.scripted(
                         directory, ContainerScript.runningForever(), Map.of(), separately)) {
             var web =
                     cluster.client()
@@ -39,7 +39,7 @@ class SeparateServicesTest {
                                     """);
             web.create();
 
-            InMemoryCluster.await("the Deployment", web::isReady, ready -> ready);
+            TestCluster.await("the Deployment", web::isReady, ready -> ready);
         }
     }
 }

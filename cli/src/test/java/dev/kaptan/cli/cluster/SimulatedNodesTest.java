@@ -26,11 +26,11 @@ import java.util.function.Predicate;
 class SimulatedNodesTest {
 
     @TempDir static Path directory;
-    private static LocalCluster cluster;
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = LocalCluster.start(directory.resolve("data"), 2);
+        cluster = InProcessCluster.simulated(directory.resolve("data"), 2);
     }
 
     @AfterAll
@@ -46,7 +46,7 @@ class SimulatedNodesTest {
     }
 
     private static List<Pod> awaitPods(String app, int count, Predicate<Pod> desired) {
-        return InMemoryCluster.await(
+        return TestCluster.await(
                 "Pods of " + app,
                 () ->
                         cluster.client()

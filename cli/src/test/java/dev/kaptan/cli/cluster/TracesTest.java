@@ -39,7 +39,7 @@ class TracesTest {
     @TempDir static Path folder;
     private static final Queue<Span> SPANS = new ConcurrentLinkedQueue<>();
     private static HttpServer collector;
-    private static LocalCluster cluster;
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
@@ -49,7 +49,7 @@ class TracesTest {
         collector.start();
         System.setProperty(
                 ENDPOINT, "http://127.0.0.1:" + collector.getAddress().getPort() + "/v1/traces");
-        cluster = LocalCluster.start(folder.resolve("data"), 1);
+        cluster = InProcessCluster.simulated(folder.resolve("data"), 1);
     }
 
     @AfterAll
@@ -145,7 +145,7 @@ class TracesTest {
     void aPodHasOneTraceFromItsRequestToItsContainer() throws Exception {
         var trace = create("web").replace("-", "");
         var all =
-                InMemoryCluster.await(
+                TestCluster.await(
                         "the Pod's trace",
                         () -> of(trace),
                         found ->
@@ -183,7 +183,7 @@ class TracesTest {
         var own = "4bf92f3577b34da6a3ce929d0e0e4736";
         var pod = create("yes", "traceparent", "00-" + own + "-00f067aa0ba902b7-01");
         var spans =
-                InMemoryCluster.await(
+                TestCluster.await(
                         "the request",
                         () -> of(own),
                         found -> names(found).contains("kaptan-gateway " + POST));
@@ -191,7 +191,7 @@ class TracesTest {
                 .filteredOn(each -> each.name().equals(POST))
                 .extracting(Span::parent)
                 .containsExactly("00f067aa0ba902b7");
-        InMemoryCluster.await(
+        TestCluster.await(
                 "the Pod's own trace",
                 () -> names(of(pod.replace("-", ""))),
                 found -> found.contains("kaptan-gateway " + POST));

@@ -83,7 +83,7 @@ class TransportContractTest {
                         LOCAL,
                         _ -> new InMemoryKeyValueStore(Clock.systemUTC()));
         try (var admin = open(Transport.IN_PROCESS, "kubeconfig")) {
-            InMemoryCluster.await("the API server", () -> admin.raw("/readyz"), "ok"::equals);
+            TestCluster.await("the API server", () -> admin.raw("/readyz"), "ok"::equals);
         }
     }
 
@@ -213,7 +213,7 @@ class TransportContractTest {
             var cache = informers.of(ConfigMap.class).store();
             informers.start();
             var cached =
-                    InMemoryCluster.await(
+                    TestCluster.await(
                             "the ConfigMap", () -> cache.get(NAMESPACE, name), Objects::nonNull);
 
             var updated = admin.resource(cached.edit().addToData("other", "b").build()).update();
@@ -263,7 +263,7 @@ class TransportContractTest {
 
             var stored = admin.serviceAccounts().inNamespace("kube-system").withName(account);
             stored.delete();
-            InMemoryCluster.await(
+            TestCluster.await(
                     "a new ServiceAccount",
                     () -> user(controller).endsWith(account) ? stored.get() : null,
                     Objects::nonNull);
@@ -289,7 +289,7 @@ class TransportContractTest {
                 for (int i = 0; i < 8; i++) {
                     admin.resource(configMap(name + i, "x".repeat(200_000))).create();
                 }
-                InMemoryCluster.await(
+                TestCluster.await(
                         "the last ConfigMap",
                         () -> cache.get(NAMESPACE, name + 7),
                         Objects::nonNull);
@@ -319,7 +319,7 @@ class TransportContractTest {
             try (var _ = http.sendAsync(watch, InputStream.class).get().body()) {
                 assertThat(open.get()).isEqualTo(1);
             }
-            InMemoryCluster.await("the end of the watch", open, count -> count == 0);
+            TestCluster.await("the end of the watch", open, count -> count == 0);
         }
     }
 

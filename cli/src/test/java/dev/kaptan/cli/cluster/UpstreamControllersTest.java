@@ -27,13 +27,13 @@ class UpstreamControllersTest {
     private static final String BIND = "--bind-address=127.0.0.1";
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static InMemoryConformanceRun run;
 
     @BeforeAll
     static void start() throws Exception {
         cluster =
-                new InMemoryCluster(
+                InProcessCluster.scripted(
                         directory,
                         new ShellScript(),
                         Map.of(),

@@ -26,13 +26,13 @@ import java.util.Map;
 class UpstreamServerTest {
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static InMemoryConformanceRun run;
 
     @BeforeAll
     static void start() throws Exception {
         cluster =
-                new InMemoryCluster(
+                InProcessCluster.scripted(
                         directory,
                         new ShellScript(),
                         Map.of(),

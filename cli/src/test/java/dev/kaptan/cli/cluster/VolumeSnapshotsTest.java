@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+import static dev.kaptan.cli.cluster.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -61,12 +61,12 @@ class VolumeSnapshotsTest {
             """;
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static KubernetesClient client;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new InMemoryCluster(directory, ContainerScript.runningForever());
+        cluster = InProcessCluster.scripted(directory, ContainerScript.runningForever());
         client = cluster.client();
         await(
                 "the class of snapshots",
@@ -164,7 +164,7 @@ class VolumeSnapshotsTest {
         client.pods().inNamespace("default").withName("rows").withGracePeriod(0).delete();
         client.persistentVolumeClaims().inNamespace("default").withName("rows").delete();
         await("the old data is gone", () -> Files.exists(place), there -> !there);
-        cluster.restartAgent();
+        cluster.scripted().restartAgent();
 
         claim("restored", "2Gi", snapshot);
         assertThat(mountInPod("restored").resolve("f")).hasContent("then");

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import static dev.kaptan.cli.cluster.InMemoryCluster.await;
+import static dev.kaptan.cli.cluster.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,12 +56,12 @@ class VolumesTest {
             """;
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
     private static KubernetesClient client;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new InMemoryCluster(directory, ContainerScript.runningForever());
+        cluster = InProcessCluster.scripted(directory, ContainerScript.runningForever());
         client = cluster.client();
     }
 
@@ -133,7 +133,7 @@ class VolumesTest {
                 all -> all.contains("ProvisioningSucceeded"));
 
         delete("first");
-        cluster.restartAgent();
+        cluster.scripted().restartAgent();
         pod("second", of("kept"));
         running("second");
         assertThat(volumeOf("kept").getMetadata().getUid())

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.it;
 
-import static dev.kaptan.cli.it.TestCluster.eventually;
+import static dev.kaptan.cli.cluster.TestCluster.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,11 +74,11 @@ class AutoscalingIT {
                     - for user in 1 2 3 4 5 6; do while true; do wget -q -O- http://web/cgi-bin/work || sleep 1; done & done; wait
             """;
 
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.on(StoreBackend.chosen(), Map.of(), 1);
+        cluster = LaunchedCluster.on(StoreBackend.chosen(), Map.of(), 1);
     }
 
     @Test

@@ -26,7 +26,7 @@ class BackupIT {
 
     @Test
     void restoresTheBackedUpObjectsAndRevisionsNeverGoBackwards() throws Exception {
-        try (var cluster = TestCluster.up(1)) {
+        try (var cluster = LaunchedCluster.up(1)) {
             cluster.get("create", "configmap", "kept", "--from-literal=n=1");
             cluster.get("create", "secret", "generic", "login", "--from-literal=password=s3cret");
             var identity = cluster.identity("kept");
@@ -64,7 +64,8 @@ class BackupIT {
     }
 
     /** Rejected commands change nothing. */
-    private void assertInvalidRestoresFail(TestCluster cluster, String file) throws IOException {
+    private void assertInvalidRestoresFail(LaunchedCluster cluster, String file)
+            throws IOException {
         assertThat(cluster.launcher("restore", file, "--force").all()).contains("./kaptan down");
         cluster.launcher("down").orThrow();
         assertThat(cluster.launcher("restore", file).all()).contains("use --force to replace it");
@@ -78,7 +79,7 @@ class BackupIT {
                 .isEqualTo("2");
     }
 
-    private static long revision(TestCluster cluster) {
+    private static long revision(LaunchedCluster cluster) {
         var list = cluster.get("get", "--raw", "/api/v1/configmaps?limit=1");
         var matcher =
                 java.util.regex.Pattern.compile("\"resourceVersion\":\"(\\d+)\"").matcher(list);
@@ -86,13 +87,13 @@ class BackupIT {
         return Long.parseLong(matcher.group(1));
     }
 
-    private static long revisionOf(TestCluster cluster, String name) {
+    private static long revisionOf(LaunchedCluster cluster, String name) {
         return Long.parseLong(
                 cluster.get(
                         "get", "configmap", name, "-o", "jsonpath={.metadata.resourceVersion}"));
     }
 
-    private static String watchFrom(TestCluster cluster, long revision) {
+    private static String watchFrom(LaunchedCluster cluster, long revision) {
         return cluster.get(
                 "get", "--raw", "/api/v1/configmaps?watch=1&resourceVersion=" + revision);
     }

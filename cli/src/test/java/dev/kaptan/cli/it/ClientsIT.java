@@ -41,11 +41,11 @@ class ClientsIT {
                     "KAPTAN_AGENT_CONTAINERLOGMAXSIZE", "16k",
                     "KAPTAN_AGENT_CONTAINERLOGMAXFILES", "3");
 
-    private static TestCluster cluster;
+    private static LaunchedCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.on(StoreBackend.chosen(), SMALL_LOGS, 1);
+        cluster = LaunchedCluster.on(StoreBackend.chosen(), SMALL_LOGS, 1);
         cluster.get("run", "box", "--image=busybox:1.36", "--", "sleep", "3600");
         cluster.get("wait", "--for=condition=Ready", "pod/box", "--timeout=90s");
     }

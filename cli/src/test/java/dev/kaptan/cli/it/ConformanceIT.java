@@ -25,13 +25,13 @@ class ConformanceIT {
 
     private static final int PARALLELISM = 4;
 
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
     @AutoClose private static KubernetesClient client;
     private static ConformanceRun run;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.up(2);
+        cluster = LaunchedCluster.up(2);
         var config = Config.fromKubeconfig(Files.readString(cluster.kubeconfig()));
         client = new KubernetesClientBuilder().withConfig(config).build();
         run = new ConformanceRun(client, ConformanceSuite.containerTestNames(), PARALLELISM);

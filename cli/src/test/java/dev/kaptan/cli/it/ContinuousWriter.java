@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;

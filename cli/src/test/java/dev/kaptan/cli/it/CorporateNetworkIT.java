@@ -77,7 +77,7 @@ class CorporateNetworkIT {
                         project.toString(),
                         "-Dmaven.repo.local=" + directory.resolve("repository"),
                         "validate")
-                .in(TestCluster.ROOT)
+                .in(LaunchedCluster.ROOT)
                 .with(variables)
                 .run(TIMEOUT)
                 .orThrow();
@@ -87,7 +87,7 @@ class CorporateNetworkIT {
     @Test
     void aClusterPullsImagesThroughTheProxyAndBypassesItInternally() throws Exception {
         publish();
-        try (var cluster = TestCluster.up(network.variables(), 1, "--engine", "embedded")) {
+        try (var cluster = LaunchedCluster.up(network.variables(), 1, "--engine", "embedded")) {
             cluster.get("run", "hello", "--image=" + IMAGE);
             cluster.get("wait", "--for=condition=Ready", "pod/hello", "--timeout=150s");
             assertThat(network.connections).containsOnly("registry.company.test:443");
@@ -100,7 +100,7 @@ class CorporateNetworkIT {
      */
     private void publish() throws IOException, GeneralSecurityException {
         var archive = directory.resolve("hello.tar");
-        TestCluster.docker("save", "-o", archive.toString(), "kaptan.dev/hello:1");
+        LaunchedCluster.docker("save", "-o", archive.toString(), "kaptan.dev/hello:1");
         ExternalCommand.of("tar", "-xf", archive.toString()).in(directory).run(TIMEOUT).orThrow();
         JsonNode saved =
                 JsonMapper.shared()

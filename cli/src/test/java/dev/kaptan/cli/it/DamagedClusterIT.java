@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +44,7 @@ class DamagedClusterIT {
             cluster.get("delete", "pod", "filler", "--timeout=60s");
 
             host.run("down");
-            TestCluster.delete(host.data.resolve("reserve"));
+            LaunchedCluster.delete(host.data.resolve("reserve"));
             fill(filler);
             assertThat(cluster.launcher("up").all()).contains("is full");
             Files.delete(filler);

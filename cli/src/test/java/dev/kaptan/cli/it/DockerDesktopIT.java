@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.SimulatedDesktop;
 
@@ -56,7 +57,7 @@ class DockerDesktopIT {
                         "sh",
                         "-c",
                         script.formatted(NOBODY),
-                        TestCluster.ROOT + "/cli/target/kaptan")
+                        LaunchedCluster.ROOT + "/cli/target/kaptan")
                 .in(directory)
                 .run(TIMEOUT)
                 .orThrow();

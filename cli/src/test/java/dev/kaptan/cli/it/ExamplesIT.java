@@ -1,6 +1,6 @@
 package dev.kaptan.cli.it;
 
-import static dev.kaptan.cli.it.TestCluster.eventually;
+import static dev.kaptan.cli.cluster.TestCluster.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -36,12 +36,12 @@ class ExamplesIT {
     private static final String EXPECTED_SEPARATOR = "--- # promised\n";
     private static final List<String> ZONES = List.of("a", "a", "b", "b");
 
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
 
     @BeforeAll
     static void applyAll() throws IOException {
         assumeThat(ExternalTools.kubectlInstalled()).as("kubectl is installed").isTrue();
-        cluster = TestCluster.up(ZONES.size(), "--engine", "simulated");
+        cluster = LaunchedCluster.up(ZONES.size(), "--engine", "simulated");
         for (int i = 0; i < ZONES.size(); i++) {
             var zone = "topology.kubernetes.io/zone=" + ZONES.get(i);
             cluster.get("label", "node", "node-" + (i + 1), zone);

@@ -92,7 +92,7 @@ class ForeignDirectoryIT {
                         List.of(command.split(" ")),
                         List.of("--data-dir", directory.toString()));
         return ExternalCommand.of(args.flatMap(List::stream).toArray(String[]::new))
-                .in(TestCluster.ROOT)
+                .in(LaunchedCluster.ROOT)
                 .with(LauncherIT.BUILT)
                 .run(Duration.ofMinutes(2));
     }

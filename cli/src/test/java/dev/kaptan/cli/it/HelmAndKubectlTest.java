@@ -3,7 +3,8 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kaptan.cli.cluster.InMemoryCluster;
+import dev.kaptan.cli.cluster.InProcessCluster;
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.ExternalCommand;
@@ -33,12 +34,13 @@ class HelmAndKubectlTest {
             Path.of("src/test/resources/shop-chart").toAbsolutePath().toString();
 
     @TempDir static Path directory;
-    private static InMemoryCluster cluster;
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(ExternalTools.helmInstalled(), "helm or kubectl is missing");
-        cluster = new InMemoryCluster(directory.resolve("data"), HelmAndKubectlTest::behaviour);
+        cluster =
+                InProcessCluster.scripted(directory.resolve("data"), HelmAndKubectlTest::behaviour);
     }
 
     @AfterAll

@@ -2,6 +2,7 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ class HelmChartAdmissionIT {
 
     @Test
     void aNamespaceThatEnforcesTheRestrictedLevelAdmitsAllPods() {
-        try (var cluster = TestCluster.up(1, "--engine", "simulated")) {
+        try (var cluster = LaunchedCluster.up(1, "--engine", "simulated")) {
             cluster.apply(NAMESPACE).orThrow();
             var installed = helm(cluster, "install", "inner", "helm/kaptan");
             installed.orThrow();
@@ -59,12 +60,12 @@ class HelmChartAdmissionIT {
         }
     }
 
-    private static ExternalCommand.Result helm(TestCluster cluster, String... args) {
+    private static ExternalCommand.Result helm(LaunchedCluster cluster, String... args) {
         var all = new String[args.length + 1];
         all[0] = ExternalTools.helm();
         System.arraycopy(args, 0, all, 1, args.length);
         var settings =
                 Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
-        return ExternalCommand.of(all).in(TestCluster.ROOT).with(settings).run(TIMEOUT);
+        return ExternalCommand.of(all).in(LaunchedCluster.ROOT).with(settings).run(TIMEOUT);
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
@@ -51,8 +52,8 @@ class HelmIT {
     void anUpgradeReplacesEverythingAndLosesNoWrite() throws Exception {
         run("docker", Map.of(), "build", "--build-arg", "SOURCE=prebuilt", "-t", IMAGE, ".")
                 .orThrow();
-        TestCluster.docker("tag", IMAGE, NEXT_IMAGE);
-        try (var outer = TestCluster.up(1)) {
+        LaunchedCluster.docker("tag", IMAGE, NEXT_IMAGE);
+        try (var outer = LaunchedCluster.up(1)) {
             outer.apply(NAMESPACE).orThrow();
             int port = FreePorts.find(1).api();
             helm(
@@ -69,11 +70,11 @@ class HelmIT {
             runsADeployment(outer, kubeconfig, port);
             losesNoWriteWhileItIsUpgraded(outer, kubeconfig);
         } finally {
-            TestCluster.docker("rmi", "-f", IMAGE, NEXT_IMAGE);
+            LaunchedCluster.docker("rmi", "-f", IMAGE, NEXT_IMAGE);
         }
     }
 
-    static void losesNoWriteWhileItIsUpgraded(TestCluster outer, Path kubeconfig)
+    static void losesNoWriteWhileItIsUpgraded(LaunchedCluster outer, Path kubeconfig)
             throws InterruptedException {
         var address =
                 outer.get(
@@ -107,7 +108,7 @@ class HelmIT {
         helm(outer, "test", "inner");
     }
 
-    private Path kubeconfig(TestCluster outer) throws IOException {
+    private Path kubeconfig(LaunchedCluster outer) throws IOException {
         var encoded =
                 outer.get(
                         "get",
@@ -120,7 +121,7 @@ class HelmIT {
     }
 
     /** Connects as the chart's notes describe. */
-    private static void runsADeployment(TestCluster outer, Path kubeconfig, int port) {
+    private static void runsADeployment(LaunchedCluster outer, Path kubeconfig, int port) {
         try (var forward =
                 outer.kubectlInBackground(
                         "port-forward",
@@ -139,7 +140,7 @@ class HelmIT {
         }
     }
 
-    private static List<String> images(TestCluster outer) {
+    private static List<String> images(LaunchedCluster outer) {
         var services = "app.kubernetes.io/component in (state,gateway,scheduler,controller)";
         var images =
                 outer.get(
@@ -158,7 +159,7 @@ class HelmIT {
         return run("kubectl", Map.of("KUBECONFIG", kubeconfig.toString()), args);
     }
 
-    private static void helm(TestCluster cluster, String... args) {
+    private static void helm(LaunchedCluster cluster, String... args) {
         var settings =
                 Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
         run(ExternalTools.helm(), settings, args).orThrow();
@@ -169,7 +170,7 @@ class HelmIT {
         var all = new ArrayList<>(List.of(tool));
         all.addAll(List.of(args));
         return ExternalCommand.of(all.toArray(String[]::new))
-                .in(TestCluster.ROOT)
+                .in(LaunchedCluster.ROOT)
                 .with(settings)
                 .run(LONG);
     }

@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -144,7 +146,7 @@ abstract class KubectlScenario extends SingleNodeScenario {
     void aKilledContainerIsRestartedInItsPod() {
         var pod = onePod();
         var container = containerOf(pod);
-        TestCluster.docker("kill", container);
+        LaunchedCluster.docker("kill", container);
         TestCluster.eventually(
                 "the container was restarted",
                 MINUTE,

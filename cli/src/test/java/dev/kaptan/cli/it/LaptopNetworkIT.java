@@ -2,6 +2,7 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;

@@ -38,7 +38,7 @@ class LauncherIT {
     static final Map<String, String> BUILT =
             Map.of(
                     "KAPTAN_DIST",
-                    TestCluster.ROOT.resolve("cli/target/kaptan").toString(),
+                    LaunchedCluster.ROOT.resolve("cli/target/kaptan").toString(),
                     "KAPTAN_NO_AOT",
                     "yes");
 
@@ -68,7 +68,7 @@ class LauncherIT {
     private String up(String data) {
         return ExternalCommand.of(
                         "./kaptan", "up", "--data-dir", directory.resolve(data).toString())
-                .in(TestCluster.ROOT)
+                .in(LaunchedCluster.ROOT)
                 .with(
                         Map.of(
                                 "KAPTAN_DIST",
@@ -114,7 +114,7 @@ class LauncherIT {
         return ExternalCommand.of(
                         Stream.concat(Stream.of("./kaptan"), Arrays.stream(args))
                                 .toArray(String[]::new))
-                .in(TestCluster.ROOT)
+                .in(LaunchedCluster.ROOT)
                 .with(environment)
                 .run(TIMEOUT);
     }
@@ -186,7 +186,7 @@ class LauncherIT {
                 """;
         var args =
                 ExternalCommand.of("bash", "-c", script)
-                        .in(TestCluster.ROOT)
+                        .in(LaunchedCluster.ROOT)
                         .with(BUILT)
                         .run(TIMEOUT);
         assertThat(args.orThrow().lines()).containsExactly("snapshot", "load list", "--manifests");
@@ -228,7 +228,7 @@ class LauncherIT {
                 """;
         var result =
                 ExternalCommand.of("bash", "-c", script, "bash", directory.toString(), command)
-                        .in(TestCluster.ROOT)
+                        .in(LaunchedCluster.ROOT)
                         .with(BUILT)
                         .run(TIMEOUT);
         assertThat(result.orThrow().lines())
@@ -239,13 +239,13 @@ class LauncherIT {
     @Test
     void namedClustersHaveTheirOwnDirectory() throws Exception {
         var environment = BUILT;
-        var named = TestCluster.ROOT.resolve(".kaptan-launcher-it");
+        var named = LaunchedCluster.ROOT.resolve(".kaptan-launcher-it");
         try {
             Files.createDirectories(named.resolve("pki"));
             assertThat(launcher(environment, "list").output())
                     .containsPattern("launcher-it +stopped");
         } finally {
-            TestCluster.delete(named);
+            LaunchedCluster.delete(named);
         }
         assertThat(launcher(environment, "status", "--name", "../x").errors())
                 .contains("invalid cluster name '../x'");

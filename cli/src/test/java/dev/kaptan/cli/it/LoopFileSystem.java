@@ -1,5 +1,6 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.it;
 
-import static dev.kaptan.cli.it.TestCluster.eventually;
+import static dev.kaptan.cli.cluster.TestCluster.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,11 +21,11 @@ class NetworkIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.on(StoreBackend.chosen(), Map.of(), 2);
+        cluster = LaunchedCluster.on(StoreBackend.chosen(), Map.of(), 2);
     }
 
     @AfterEach

@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,12 +18,12 @@ import java.time.Duration;
 class PauseIT {
 
     private static final String RUNNING = "Running";
-    private static TestCluster cluster;
+    private static LaunchedCluster cluster;
     private static String uid;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.up(1);
+        cluster = LaunchedCluster.up(1);
         cluster.get("run", "web", "--image=kaptan.dev/hello:1");
         cluster.get("wait", "--for=condition=Ready", "pod/web", "--timeout=150s");
         uid = cluster.get("get", "pod", "web", "-o", "jsonpath={.metadata.uid}");
@@ -34,7 +36,7 @@ class PauseIT {
 
     /** Returns how many of the Pod's two containers are paused. */
     private static long paused() {
-        return TestCluster.docker("ps", "--filter", "status=paused", "--format", "{{.Names}}")
+        return LaunchedCluster.docker("ps", "--filter", "status=paused", "--format", "{{.Names}}")
                 .lines()
                 .filter(name -> name.contains("_web_default_" + uid))
                 .count();

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.it;
 
-import static dev.kaptan.cli.it.TestCluster.eventually;
+import static dev.kaptan.cli.cluster.TestCluster.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,11 +50,11 @@ class PersistentDataIT {
                     resources: {requests: {storage: 1Gi}}
             """;
 
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.on(StoreBackend.chosen(), Map.of(), 1);
+        cluster = LaunchedCluster.on(StoreBackend.chosen(), Map.of(), 1);
     }
 
     private static String sql(String statement) {
@@ -89,7 +89,7 @@ class PersistentDataIT {
 
         cluster.killHard();
         for (var container : cluster.containers(true)) {
-            TestCluster.docker("kill", container);
+            LaunchedCluster.docker("kill", container);
         }
         cluster.start();
         assertThat(sql("select n from t")).isEqualTo("42");

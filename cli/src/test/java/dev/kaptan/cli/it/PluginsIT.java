@@ -52,7 +52,7 @@ class PluginsIT {
     void aPluginRunsUntilItIsDisabled() throws IOException {
         writeJar();
         try (var cluster =
-                TestCluster.up(
+                LaunchedCluster.up(
                         1,
                         "--engine",
                         "simulated",

@@ -33,7 +33,7 @@ class PowerCutIT {
             host.writeVolume("later");
             host.disk.cutPower();
 
-            assertThat(host.userKubeconfig).content().contains(host.cluster.server());
+            assertThat(host.userKubeconfig).content().contains(host.cluster.server().toString());
             assertThat(host.data.resolve("pki/ca.crt")).hasContent(authority);
             assertThat(host.startAndReadSecret()).isEqualTo("later");
             host.disk.cutPower();

@@ -25,7 +25,7 @@ final class PowerCutScenario implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofNanos(200_000);
 
     final LoopFileSystem disk;
-    final TestCluster cluster;
+    final LaunchedCluster cluster;
     final Path data;
     final Path userKubeconfig;
 
@@ -34,7 +34,7 @@ final class PowerCutScenario implements AutoCloseable {
         data = disk.root().resolve("data");
         userKubeconfig = disk.root().resolve("kube/config");
         cluster =
-                TestCluster.in(
+                LaunchedCluster.in(
                         data,
                         Map.of("KUBECONFIG", userKubeconfig.toString()),
                         "--engine",

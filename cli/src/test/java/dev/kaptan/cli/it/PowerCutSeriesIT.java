@@ -134,7 +134,7 @@ class PowerCutSeriesIT {
         }
         assertThat(value).isEqualTo("new");
         if (command.startsWith("kubeconfig") && (done || Files.exists(host.userKubeconfig))) {
-            assertThat(host.userKubeconfig).content().contains(host.cluster.server());
+            assertThat(host.userKubeconfig).content().contains(host.cluster.server().toString());
         } else if (command.contains("save") || command.startsWith("backup")) {
             host.run("down");
             host.run(

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.it;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 
 import java.io.IOException;
@@ -88,7 +89,7 @@ final class RealEtcd implements AutoCloseable {
         ExternalCommand.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
-                        TestCluster.ROOT.resolve("cli/target/kaptan/lib") + "/*",
+                        LaunchedCluster.ROOT.resolve("cli/target/kaptan/lib") + "/*",
                         "dev.kaptan.cli.Main",
                         "pki",
                         "--out=" + directory,
@@ -147,7 +148,7 @@ final class RealEtcd implements AutoCloseable {
         process.destroyForcibly();
         try {
             process.waitFor(10, TimeUnit.SECONDS);
-            TestCluster.delete(directory);
+            LaunchedCluster.delete(directory);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,6 +2,7 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ class RebootIT {
     @Test
     void aClusterRecoversAutomaticallyFromItsDataDirectoryAlone() throws Exception {
         var systemd = FakeSystemd.in(directory);
-        try (var cluster = TestCluster.up(systemd.environment(), 1)) {
+        try (var cluster = LaunchedCluster.up(systemd.environment(), 1)) {
             cluster.launcher("autostart", "on").orThrow();
             cluster.get(
                     "create", "deployment", "web", "--image=kaptan.dev/hello:1", "--replicas=2");
@@ -52,19 +53,19 @@ class RebootIT {
         }
     }
 
-    private static String pods(TestCluster cluster) {
+    private static String pods(LaunchedCluster cluster) {
         return cluster.get("get", "pods", "-o", "jsonpath={.items[*].metadata.uid}");
     }
 
     /** Removes the containers, the Service rules and the runtime state of processes. */
-    private static void dropVolatileState(TestCluster cluster) throws IOException {
+    private static void dropVolatileState(LaunchedCluster cluster) throws IOException {
         for (var container : cluster.containers(false)) {
-            TestCluster.docker("rm", "-f", container);
+            LaunchedCluster.docker("rm", "-f", container);
         }
         var table = "kaptan_%08x".formatted(cluster.dataDirectory().toString().hashCode());
         for (var family : new String[] {"ip", "inet", "bridge"}) {
             ExternalCommand.of("nft", "delete", "table", family, table).run(TIMEOUT);
         }
-        TestCluster.delete(cluster.dataDirectory().resolve("run"));
+        LaunchedCluster.delete(cluster.dataDirectory().resolve("run"));
     }
 }

@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;

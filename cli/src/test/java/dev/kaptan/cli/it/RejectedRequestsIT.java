@@ -40,11 +40,11 @@ class RejectedRequestsIT {
                     + " '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
 
     @TempDir static Path folder;
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.on(StoreBackend.chosen(), Map.of(), 1);
+        cluster = LaunchedCluster.on(StoreBackend.chosen(), Map.of(), 1);
     }
 
     @AfterEach
@@ -242,7 +242,7 @@ class RejectedRequestsIT {
             throws IOException {
         var kubeconfig =
                 new TestCredentials(cluster.dataDirectory())
-                        .admin(folder.resolve(name), cluster.server(), expiry);
+                        .admin(folder.resolve(name), cluster.server().toString(), expiry);
         return cluster.kubectl("--kubeconfig=" + kubeconfig, "get", "pods");
     }
 

@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +30,7 @@ class RestartIT {
 
     @Test
     void optionsSurviveRestartsAndANodeIsRemovedOnlyOnRequest() {
-        try (var cluster = TestCluster.up(2, "--engine", "simulated", "--memory", "700Mi")) {
+        try (var cluster = LaunchedCluster.up(2, "--engine", "simulated", "--memory", "700Mi")) {
             cluster.get("create", "deployment", "web", "--image=nginx:1.27", "--replicas=4");
             cluster.get(
                     "run",
@@ -52,7 +54,7 @@ class RestartIT {
     void underSystemdARejectedOptionLeavesTheClusterRunningToo(@TempDir Path directory)
             throws IOException {
         var systemd = FakeSystemd.in(directory).restartForReal();
-        try (var cluster = TestCluster.up(systemd.environment(), 1, "--engine", "simulated")) {
+        try (var cluster = LaunchedCluster.up(systemd.environment(), 1, "--engine", "simulated")) {
             cluster.plainLauncher("autostart", "on").orThrow();
 
             var rejected = cluster.plainLauncher("restart", "--disable", "shceduler");
@@ -66,7 +68,7 @@ class RestartIT {
         }
     }
 
-    private static void restartsAfterACrash(TestCluster cluster) {
+    private static void restartsAfterACrash(LaunchedCluster cluster) {
         cluster.crash();
 
         var status =
@@ -81,16 +83,16 @@ class RestartIT {
                         "restarts 1, the last at",
                         "killed by signal 9",
                         "node-2",
-                        cluster.server());
+                        cluster.server().toString());
     }
 
-    private static void keepsANodeWithABarePod(TestCluster cluster) {
+    private static void keepsANodeWithABarePod(LaunchedCluster cluster) {
         cluster.plainLauncher("down").orThrow();
 
         var rejected = cluster.plainLauncher("up", "--nodes", "1");
 
         assertThat(rejected.exitCode()).isEqualTo(1);
-        assertThat(rejected.output()).contains(cluster.server(), "2 of 2 nodes ready");
+        assertThat(rejected.output()).contains(cluster.server().toString(), "2 of 2 nodes ready");
         assertThat(rejected.errors()).contains("cannot remove node-2", "Pod default/bare");
         assertThat(cluster.dataDirectory().resolve("config.yaml"))
                 .content()
@@ -98,7 +100,7 @@ class RestartIT {
         assertThat(cluster.plainLauncher("status").orThrow()).doesNotContain("restarts");
     }
 
-    private static void aRejectedOptionLeavesTheClusterRunning(TestCluster cluster) {
+    private static void aRejectedOptionLeavesTheClusterRunning(LaunchedCluster cluster) {
         var rejected = cluster.plainLauncher("restart", "--service-cidr", "192.168.77.0/24");
 
         assertThat(rejected.exitCode()).isEqualTo(1);
@@ -106,7 +108,7 @@ class RestartIT {
         assertThat(rejected.output()).contains("previous options", "2 of 2 nodes ready");
     }
 
-    private static void removesANode(TestCluster cluster) {
+    private static void removesANode(LaunchedCluster cluster) {
         assertThat(cluster.plainLauncher("restart", "--nodes", "1").orThrow())
                 .contains("1 of 1 nodes ready", "drained and removed: node-2");
 
@@ -126,7 +128,7 @@ class RestartIT {
         assertThat(cluster.dataDirectory()).doesNotExist();
     }
 
-    private static String[] nodesOfWeb(TestCluster cluster) {
+    private static String[] nodesOfWeb(LaunchedCluster cluster) {
         return cluster.get(
                         "get", "pods", "-l", "app=web", "-o", "jsonpath={.items[*].spec.nodeName}")
                 .split(" ");

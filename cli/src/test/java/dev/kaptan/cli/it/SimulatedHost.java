@@ -179,7 +179,7 @@ final class SimulatedHost implements AutoCloseable {
 
     private String[] inside(List<String> command) {
         var args = new ArrayList<>(List.of("nsenter", "--net", "--mount", "--uts"));
-        args.addAll(List.of("--target", pid, "--wd=" + TestCluster.ROOT));
+        args.addAll(List.of("--target", pid, "--wd=" + LaunchedCluster.ROOT));
         args.addAll(command);
         return args.toArray(String[]::new);
     }
@@ -190,7 +190,7 @@ final class SimulatedHost implements AutoCloseable {
 
     private ExternalCommand command(List<String> command) {
         return ExternalCommand.of(inside(command))
-                .with(Map.of("KAPTAN_DIST", TestCluster.ROOT + "/cli/target/kaptan"));
+                .with(Map.of("KAPTAN_DIST", LaunchedCluster.ROOT + "/cli/target/kaptan"));
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Map;
 abstract class SingleNodeScenario {
 
     private final StoreBackend store;
-    TestCluster cluster;
+    LaunchedCluster cluster;
 
     SingleNodeScenario(StoreBackend store) {
         this.store = store;
@@ -22,7 +22,7 @@ abstract class SingleNodeScenario {
 
     @BeforeAll
     void start() {
-        cluster = TestCluster.on(store, Map.of(), 1);
+        cluster = LaunchedCluster.on(store, Map.of(), 1);
     }
 
     @AfterAll

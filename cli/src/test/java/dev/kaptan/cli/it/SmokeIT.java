@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +16,7 @@ class SmokeIT {
     @Test
     void runsADeploymentAndServesItsLogsAndItsPage() {
         try (var cluster =
-                TestCluster.up(Map.of("KAPTAN_NO_AOT", "yes", "KAPTAN_TIERED", "1"), 1)) {
+                LaunchedCluster.up(Map.of("KAPTAN_NO_AOT", "yes", "KAPTAN_TIERED", "1"), 1)) {
             cluster.get(
                     "create", "deployment", "hello", "--image=kaptan.dev/hello:1", "--replicas=2");
             cluster.get("rollout", "status", "deployment/hello", "--timeout=150s");

@@ -39,7 +39,7 @@ class StateMembersIT {
 
     @Test
     void aNewThreeMemberStoreStartsAndIsRestoredWithAllMembers() throws IOException {
-        try (var cluster = TestCluster.up(1, "--state-members", "3")) {
+        try (var cluster = LaunchedCluster.up(1, "--state-members", "3")) {
             assertThat(roles(cluster.launcher("status"))).isEqualTo(THREE);
             assertThat(cluster.launcher("logs").orThrow())
                     .isNotEmpty()
@@ -66,7 +66,7 @@ class StateMembersIT {
     }
 
     /** Endpoints are accepted as etcdctl accepts them, including without a scheme. */
-    private static void assertAddressableByEndpoints(TestCluster cluster, String file) {
+    private static void assertAddressableByEndpoints(LaunchedCluster cluster, String file) {
         var environment = cluster.environment();
         var named =
                 List.of(
@@ -86,7 +86,7 @@ class StateMembersIT {
         return Stream.concat(Arrays.stream(first), last.stream()).toArray(String[]::new);
     }
 
-    private static void assertJsonStatus(TestCluster cluster) {
+    private static void assertJsonStatus(LaunchedCluster cluster) {
         var text = cluster.launcher("status", "-o", "json").orThrow();
         var status = new KubernetesSerialization().unmarshal(text, Map.class);
         assertThat(status.get("apiState")).isEqualTo("ok");
@@ -101,7 +101,7 @@ class StateMembersIT {
      * Restores the directory of a member that runs as a separate process, which works while this
      * cluster is running.
      */
-    private void assertRestoresMemberDirectory(TestCluster cluster, String file) {
+    private void assertRestoresMemberDirectory(LaunchedCluster cluster, String file) {
         var member = directory.resolve("member").toString();
         var restored =
                 cluster.launcher(
@@ -127,7 +127,7 @@ class StateMembersIT {
             value = "dev.kaptan.cli.it.RealEtcd#installed",
             disabledReason = "needs etcd 3.5; tools/install-test-tools installs it")
     void aSingleMemberStoreRunsAloneMigratesToEtcdAndScalesToThree() throws IOException {
-        try (var cluster = TestCluster.up(1);
+        try (var cluster = LaunchedCluster.up(1);
                 var etcd = RealEtcd.start()) {
             cluster.get("create", "configmap", "kept", "--from-literal=n=1");
             var identity = cluster.identity("kept");
@@ -146,7 +146,7 @@ class StateMembersIT {
     }
 
     /** Follows the runbook: both stores are running, and no gateway is. */
-    private static void migrateTo(RealEtcd target, TestCluster source) {
+    private static void migrateTo(RealEtcd target, LaunchedCluster source) {
         assertThat(source.launcher("store").orThrow())
                 .contains("Only the store is running, at https://");
         assertThat(source.launcher("up").all())

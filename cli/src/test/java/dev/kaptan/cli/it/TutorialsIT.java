@@ -82,7 +82,8 @@ class TutorialsIT {
     }
 
     static String scriptOf(String tutorial) throws IOException {
-        var page = Files.readString(TestCluster.ROOT.resolve("docs/tutorials").resolve(tutorial));
+        var page =
+                Files.readString(LaunchedCluster.ROOT.resolve("docs/tutorials").resolve(tutorial));
         return BLOCK.matcher(page)
                 .results()
                 .filter(block -> block.group(1) == null)
@@ -96,7 +97,10 @@ class TutorialsIT {
                 .with(
                         Map.of(
                                 "PATH", home.resolve("bin") + ":" + System.getenv("PATH"),
-                                "BUILD", TestCluster.ROOT.resolve("cli/target/kaptan").toString(),
+                                "BUILD",
+                                        LaunchedCluster.ROOT
+                                                .resolve("cli/target/kaptan")
+                                                .toString(),
                                 "XDG_DATA_HOME", home.resolve("data").toString(),
                                 "XDG_CACHE_HOME", home.resolve("cache").toString(),
                                 "KUBECONFIG", home.resolve("kubeconfig").toString(),

@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +21,8 @@ class TwoClustersIT {
 
     @Test
     void eachClusterServesItsOwnAddresses() throws Exception {
-        try (var first = TestCluster.up(1)) {
-            try (var second = TestCluster.up(1)) {
+        try (var first = LaunchedCluster.up(1)) {
+            try (var second = LaunchedCluster.up(1)) {
                 var clusters = List.of(first, second);
                 for (var cluster : clusters) {
                     assertThat(publishedCa(cluster)).isEqualTo(localCa(cluster));
@@ -33,7 +35,7 @@ class TwoClustersIT {
         }
     }
 
-    private static String api(TestCluster cluster) {
+    private static String api(LaunchedCluster cluster) {
         return cluster.get("get", "service", "kubernetes", "-o", "jsonpath={.spec.clusterIP}");
     }
 
@@ -41,7 +43,7 @@ class TwoClustersIT {
      * Returns the CA that the API server publishes at its Service IP, which its certificate must
      * list.
      */
-    private static String publishedCa(TestCluster cluster) {
+    private static String publishedCa(LaunchedCluster cluster) {
         var server = "--server=https://" + api(cluster);
         return TestCluster.eventually(
                         "an answer of " + server,
@@ -59,7 +61,7 @@ class TwoClustersIT {
                 .strip();
     }
 
-    private static String localCa(TestCluster cluster) throws Exception {
+    private static String localCa(LaunchedCluster cluster) throws Exception {
         return Files.readString(cluster.dataDirectory().resolve("pki/ca.crt")).strip();
     }
 }

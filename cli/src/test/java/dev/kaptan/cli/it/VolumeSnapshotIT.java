@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.cluster.TestCluster;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -42,7 +44,7 @@ class VolumeSnapshotIT {
 
     @Test
     void aPodIsPausedForTheCopyAndRestartedOnTheSavedData() {
-        try (var cluster = TestCluster.up(1)) {
+        try (var cluster = LaunchedCluster.up(1)) {
             cluster.apply(WRITER).orThrow();
             exec(
                     cluster,
@@ -66,7 +68,7 @@ class VolumeSnapshotIT {
         }
     }
 
-    private static String exec(TestCluster cluster, String script) {
+    private static String exec(LaunchedCluster cluster, String script) {
         return TestCluster.eventually(
                         script,
                         TIMEOUT,

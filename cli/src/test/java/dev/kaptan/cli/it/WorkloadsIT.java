@@ -1,6 +1,6 @@
 package dev.kaptan.cli.it;
 
-import static dev.kaptan.cli.it.TestCluster.eventually;
+import static dev.kaptan.cli.cluster.TestCluster.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,11 +25,11 @@ class WorkloadsIT {
             "jsonpath={.status.conditions[?(@.type==\"Ready\")].status}"
                     + "/{.status.containerStatuses[0].restartCount}";
 
-    @AutoClose private static TestCluster cluster;
+    @AutoClose private static LaunchedCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.on(StoreBackend.chosen(), Map.of(), 2);
+        cluster = LaunchedCluster.on(StoreBackend.chosen(), Map.of(), 2);
     }
 
     @AfterEach
@@ -245,7 +245,7 @@ class WorkloadsIT {
 
         var container = field("environment", "{.status.containerStatuses[0].containerID}");
         assertThat(
-                        TestCluster.docker(
+                        LaunchedCluster.docker(
                                 "inspect",
                                 "--format",
                                 "{{.HostConfig.Memory}} {{.HostConfig.CpuShares}}"

@@ -114,8 +114,7 @@ class ComponentPermissionsTest {
         Files.writeString(directory.resolve("audit-policy.yaml"), POLICY);
         System.setProperty(PLUGINS_PROPERTY, "OwnerReferencesPermissionEnforcement");
         try (var tenantCluster =
-                        MultiTenantCluster.of(
-                                new EchoContainerCluster(directory, (server, kubeconfig) -> {}));
+                        MultiTenantCluster.simulated(directory, (server, kubeconfig) -> {});
                 var work = new BaselineWorkload(tenantCluster)) {
             addWork(tenantCluster.kubeconfig());
             work.runToCompletion("rights");

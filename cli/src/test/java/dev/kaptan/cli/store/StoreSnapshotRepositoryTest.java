@@ -3,8 +3,8 @@ package dev.kaptan.cli.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.cli.cluster.InMemoryCluster;
-import dev.kaptan.cli.cluster.LocalCluster;
+import dev.kaptan.cli.cluster.InProcessCluster;
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SecretsCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
@@ -44,11 +44,11 @@ import java.util.concurrent.TimeUnit;
 class StoreSnapshotRepositoryTest {
 
     @TempDir static Path directory;
-    private static LocalCluster cluster;
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = LocalCluster.start(directory.resolve("data"), 1);
+        cluster = InProcessCluster.simulated(directory.resolve("data"), 1);
     }
 
     @AfterAll
@@ -105,7 +105,7 @@ class StoreSnapshotRepositoryTest {
                 .inNamespace("default")
                 .create();
         var pod =
-                InMemoryCluster.await(
+                TestCluster.await(
                         "a Pod", StoreSnapshotRepositoryTest::readyPod, there -> there != null);
         assertThat(sendRequest("save clean")).startsWith("0\nSaved clean: ");
 
@@ -121,7 +121,7 @@ class StoreSnapshotRepositoryTest {
             assertThat(sendRequest("load clean")).startsWith("0\nLoaded clean: ");
             assertThat(value()).isEqualTo("before");
             var back =
-                    InMemoryCluster.await(
+                    TestCluster.await(
                             "the Pod",
                             StoreSnapshotRepositoryTest::readyPod,
                             there -> there != null);

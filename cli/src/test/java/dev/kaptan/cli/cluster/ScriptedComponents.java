@@ -14,11 +14,9 @@ import dev.kaptan.standalone.component.StandaloneCluster;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.config.ServiceSettings;
-import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.store.StoreComponent;
-import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -28,72 +26,40 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-import java.net.URI;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-/** The cluster of {@code kaptan up} in the test's JVM, with scripted containers on one node. */
-public final class InMemoryCluster implements AutoCloseable {
+/** The components of an {@link InProcessCluster} with scripted containers on one node. */
+public final class ScriptedComponents {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String AGENT = "node-agent node-1";
 
     final ServiceSettings settings;
     final StandaloneCluster preset;
     final KaptanCluster components;
     private final InMemoryContainerRuntime runtime;
-    private final Cleanups running = new Cleanups();
+    private final Cleanups running;
     private final KubernetesClient client;
-
-    /**
-     * Starts a cluster, and returns once it accepts Pods.
-     *
-     * @param script the behavior of the containers
-     */
-    public InMemoryCluster(Path directory, ContainerScript script) throws Exception {
-        this(directory, script, Map.of(), cluster -> cluster.components.start());
-    }
-
-    /** Creates objects before the controllers, the scheduler and the node start. */
-    public interface DataSeeder {
-        /**
-         * @param kubeconfig the admin kubeconfig
-         */
-        void seed(URI server, Path kubeconfig) throws Exception;
-    }
-
-    /** Starts a cluster whose API server has objects before the other services start. */
-    public InMemoryCluster(Path directory, ContainerScript script, DataSeeder seeder)
-            throws Exception {
-        this(
-                directory,
-                script,
-                Map.of(),
-                cluster -> {
-                    cluster.startApiServer();
-                    seeder.seed(cluster.server(), cluster.kubeconfig());
-                    cluster.components.start();
-                });
-    }
 
     /** Starts the components of a cluster, or others in their place. */
     interface Startup {
-        void run(InMemoryCluster cluster) throws Exception;
+        void run(ScriptedComponents starting) throws Exception;
     }
 
     /**
-     * @param properties of the services, as a user's environment variables would set them
+     * Assembles the components without starting them.
+     *
+     * @param running receives everything that must be closed with the cluster
      */
-    InMemoryCluster(
-            Path directory, ContainerScript script, Map<String, Object> properties, Startup startup)
-            throws Exception {
-        var options = FreePorts.options(directory, 1, new NodeEngine.Docker("unix:///unused.sock"));
+    ScriptedComponents(
+            ClusterOptions options,
+            ContainerScript script,
+            Map<String, Object> properties,
+            Cleanups running)
+            throws IOException {
+        this.running = running;
         var pki = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
         pki.ensure(
                 new CertificateSubjects(
@@ -114,9 +80,7 @@ public final class InMemoryCluster implements AutoCloseable {
         runtime = new InMemoryContainerRuntime(Clock.systemUTC(), script);
         preset = new StandaloneCluster(settings, runtime);
         components = running.own(preset.build());
-        client = ApiClientFactory.client(kubeconfig());
-        startup.run(this);
-        await("a node and an account for Pods", this::acceptsPods, ready -> ready);
+        client = running.own(ApiClientFactory.client(pki.kubeconfig("kubeconfig")));
     }
 
     /** Starts the store and the API server, and waits until that is ready. */
@@ -126,11 +90,11 @@ public final class InMemoryCluster implements AutoCloseable {
     }
 
     void awaitApiServer() {
-        await("an API server", this::isApiReady, ready -> ready);
+        TestCluster.await("an API server", this::isApiReady, ready -> ready);
     }
 
     /** Closes a process or service before the cluster's own components. */
-    void own(AutoCloseable service) {
+    public void own(AutoCloseable service) {
         running.add(service);
     }
 
@@ -138,17 +102,6 @@ public final class InMemoryCluster implements AutoCloseable {
         try {
             return client.raw("/readyz") != null;
         } catch (KubernetesClientException notYet) {
-            return false;
-        }
-    }
-
-    /** A request may time out on a busy host; the next poll retries. */
-    private boolean acceptsPods() {
-        try {
-            return client.nodes().withName("node-1").get() != null
-                    && client.serviceAccounts().inNamespace("default").withName("default").get()
-                            != null;
-        } catch (KubernetesClientException late) {
             return false;
         }
     }
@@ -199,37 +152,5 @@ public final class InMemoryCluster implements AutoCloseable {
 
     public InMemoryContainerRuntime runtime() {
         return runtime;
-    }
-
-    public KubernetesClient client() {
-        return client;
-    }
-
-    public URI server() {
-        return URI.create(settings.options().server());
-    }
-
-    /** Returns the admin kubeconfig. */
-    public Path kubeconfig() {
-        return settings.pki().kubeconfig("kubeconfig");
-    }
-
-    /** Polls until the value satisfies the condition. A request that times out is retried. */
-    public static <T> T await(String what, Supplier<T> probe, Predicate<T> condition) {
-        return Polling.await(what, TIMEOUT)
-                .pollInterval(Duration.ofMillis(50))
-                .ignoreExceptionsInstanceOf(KubernetesClientException.class)
-
-                // Awaitility never passes null to a predicate.
-                .until(
-                        () -> Optional.ofNullable(probe.get()),
-                        value -> condition.test(value.orElse(null)))
-                .orElse(null);
-    }
-
-    @Override
-    public void close() {
-        client.close();
-        running.close();
     }
 }

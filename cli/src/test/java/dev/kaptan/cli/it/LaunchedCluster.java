@@ -1,11 +1,12 @@
 package dev.kaptan.cli.it;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
-import dev.kaptan.testing.Polling;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,18 +15,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A dedicated test cluster, started as users start one, with {@code ./kaptan up}. */
-public final class TestCluster implements AutoCloseable {
+public final class LaunchedCluster implements TestCluster {
 
     static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-
-    private static final Duration LONG = Duration.ofMinutes(3);
 
     /** The first start after a build includes the JVM training run. */
     private static final Duration START = Duration.ofMinutes(10);
@@ -39,7 +35,7 @@ public final class TestCluster implements AutoCloseable {
     /** A resource that only this cluster uses; it is closed after the cluster. */
     private AutoCloseable backingStore = () -> {};
 
-    private TestCluster(
+    private LaunchedCluster(
             Path dataDirectory,
             FreePorts ports,
             int nodes,
@@ -55,19 +51,19 @@ public final class TestCluster implements AutoCloseable {
     /**
      * @param extraFlags additional flags for {@code ./kaptan}
      */
-    public static TestCluster up(int nodes, String... extraFlags) {
+    public static LaunchedCluster up(int nodes, String... extraFlags) {
         return up(Map.of(), nodes, extraFlags);
     }
 
     /**
      * @param settings service properties, as environment variables
      */
-    static TestCluster up(Map<String, String> settings, int nodes, String... extraFlags) {
+    static LaunchedCluster up(Map<String, String> settings, int nodes, String... extraFlags) {
         return create(settings, nodes, extraFlags).started();
     }
 
     /** Like {@link #up}, on the built-in store or on a dedicated etcd. */
-    static TestCluster on(StoreBackend store, Map<String, String> settings, int nodes) {
+    static LaunchedCluster on(StoreBackend store, Map<String, String> settings, int nodes) {
         return switch (store) {
             case OURS -> up(settings, nodes);
             case ETCD -> {
@@ -79,10 +75,10 @@ public final class TestCluster implements AutoCloseable {
         };
     }
 
-    private static TestCluster create(
+    private static LaunchedCluster create(
             Map<String, String> settings, int nodes, String... extraFlags) {
         try {
-            return new TestCluster(
+            return new LaunchedCluster(
                     Files.createTempDirectory("kaptan-it"),
                     FreePorts.find(nodes),
                     nodes,
@@ -94,12 +90,14 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Returns a cluster of one node that has not been started. */
-    static TestCluster in(Path dataDirectory, Map<String, String> settings, String... extraFlags) {
-        return new TestCluster(dataDirectory, FreePorts.find(1), 1, List.of(extraFlags), settings);
+    static LaunchedCluster in(
+            Path dataDirectory, Map<String, String> settings, String... extraFlags) {
+        return new LaunchedCluster(
+                dataDirectory, FreePorts.find(1), 1, List.of(extraFlags), settings);
     }
 
     /** Starts the cluster, and removes it if it fails to start. */
-    private TestCluster started() {
+    private LaunchedCluster started() {
         try {
             start();
             return this;
@@ -196,39 +194,14 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    public ExternalCommand.Result kubectl(String... args) {
-        return kubectlCommand(args).run(LONG);
-    }
-
-    public ExternalCommand.Result apply(String yaml) {
-        return kubectlCommand("apply", "-f", "-").withInput(yaml).run(LONG);
-    }
-
-    /** Runs kubectl with the given standard input. */
-    ExternalCommand.Result kubectlWithInput(String input, String... args) {
-        return kubectlCommand(args).withInput(input).run(LONG);
-    }
-
-    /** Runs kubectl in the background. */
-    public ExternalCommand.BackgroundProcess kubectlInBackground(String... args) {
-        return kubectlCommand(args).start();
-    }
-
-    public Path kubeconfig() {
-        return dataDirectory.resolve("kubeconfig");
-    }
-
-    Path dataDirectory() {
+    @Override
+    public Path dataDirectory() {
         return dataDirectory;
     }
 
-    public String server() {
-        return "https://127.0.0.1:" + ports.api();
-    }
-
-    /** Runs a kubectl command that must succeed, and returns its output. */
-    public String get(String... args) {
-        return kubectl(args).orThrow().strip();
+    @Override
+    public URI server() {
+        return URI.create("https://127.0.0.1:" + ports.api());
     }
 
     /** Returns the fields that identify a ConfigMap and its version. */
@@ -241,35 +214,13 @@ public final class TestCluster implements AutoCloseable {
                 "jsonpath={.metadata.uid} {.metadata.resourceVersion} {.data.n}");
     }
 
-    private ExternalCommand kubectlCommand(String... args) {
-        return kubectlWith(Map.of(), args);
-    }
-
-    /**
-     * Returns a kubectl command that uses SPDY instead of WebSockets, as older versions and most
-     * client-go tools do.
-     */
-    ExternalCommand kubectlOverSpdy(String... args) {
-        return kubectlWith(
-                Map.of(
-                        "KUBECTL_REMOTE_COMMAND_WEBSOCKETS", "false",
-                        "KUBECTL_PORT_FORWARD_WEBSOCKETS", "false"),
-                args);
-    }
-
-    private ExternalCommand kubectlWith(Map<String, String> settings, String... args) {
-        var all = new ArrayList<>(List.of("kubectl"));
-        all.addAll(List.of(args));
-        var environment = new HashMap<>(settings);
-        environment.put("KUBECONFIG", kubeconfig().toString());
-        return ExternalCommand.of(all.toArray(String[]::new)).with(environment);
-    }
-
     /** Runs etcdctl with the environment that {@code ./kaptan env} prints. */
     ExternalCommand.Result etcdctl(String... args) {
         var all = new ArrayList<>(List.of("etcdctl"));
         all.addAll(List.of(args));
-        return ExternalCommand.of(all.toArray(String[]::new)).with(environment()).run(LONG);
+        return ExternalCommand.of(all.toArray(String[]::new))
+                .with(environment())
+                .run(COMMAND_TIMEOUT);
     }
 
     Map<String, String> environment() {
@@ -280,22 +231,13 @@ public final class TestCluster implements AutoCloseable {
                 .collect(Collectors.toMap(each -> each[0], each -> each[1]));
     }
 
-    /** Polls until the condition is true; on timeout, fails with the last value seen. */
-    static <T> T eventually(
-            String what, Duration timeout, Supplier<T> probe, Predicate<T> condition) {
-        return Polling.await(what, timeout)
-                .pollInterval(Duration.ofMillis(200))
-                .until(probe::get, condition);
-    }
-
-    public static void eventually(String what, Duration timeout, BooleanSupplier condition) {
-        eventually(what, timeout, condition::getAsBoolean, Boolean::booleanValue);
-    }
-
     static String docker(String... args) {
         var all = new ArrayList<>(List.of("docker"));
         all.addAll(List.of(args));
-        return ExternalCommand.of(all.toArray(String[]::new)).run(LONG).orThrow().strip();
+        return ExternalCommand.of(all.toArray(String[]::new))
+                .run(COMMAND_TIMEOUT)
+                .orThrow()
+                .strip();
     }
 
     private static String read(Path file) {
