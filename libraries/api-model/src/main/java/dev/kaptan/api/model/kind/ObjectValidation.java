@@ -4,7 +4,6 @@ import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
-import dev.kaptan.api.model.schema.EnumValidation;
 import dev.kaptan.api.model.schema.SchemaDefaulting;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;

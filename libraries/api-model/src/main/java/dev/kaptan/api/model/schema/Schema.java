@@ -124,7 +124,7 @@ public final class Schema {
      * Returns the fields that upstream's Go type always writes, each with its value when it is
      * unset.
      */
-    Map<String, JsonNode> zeroValues() {
+    public Map<String, JsonNode> zeroValues() {
         return target().zeroValues();
     }
 

@@ -1,5 +1,6 @@
-package dev.kaptan.api.model.schema;
+package dev.kaptan.api.model.kind;
 
+import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
