@@ -53,6 +53,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-engine</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Compared with fabric8's mock server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
