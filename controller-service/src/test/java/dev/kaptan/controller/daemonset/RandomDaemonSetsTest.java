@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ class RandomDaemonSetsTest {
 
     @Test
     void everyNodeEndsWithOnePodOfTheNewRevision() {
+        var parsed = new HashMap<String, Pod>(); // shared, because building Pods is slow
         for (int seed = 0; seed < 1000; seed++) {
             var random = new SplittableRandom(seed);
             boolean surge = random.nextBoolean();
@@ -37,7 +39,11 @@ class RandomDaemonSetsTest {
                         .forEach(pods::add);
             }
             for (int round = 0; ; round++) {
-                var all = pods.stream().map(UpstreamDaemonSetTest::pod).toList();
+                var all =
+                        pods.stream()
+                                .map(text ->
+                                        parsed.computeIfAbsent(text, UpstreamDaemonSetTest::pod))
+                                .toList();
                 var plan = DaemonSetPlanner.plan(DaemonSetSnapshot.of(set, nodes, all, "new", NOW));
                 if (plan.isEmpty() && pods.stream().allMatch(pod -> pod.endsWith(" ready"))) {
                     break;

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,12 +138,13 @@ class EndpointSlicePlannerTest {
      */
     @Test
     void onePlanConvergesFromAnySlices() {
+        var built = new HashMap<String, Pod>(); // shared, because building Pods is slow
         for (int round = 0; round < 60; round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
             var slices = new LinkedHashMap<String, EndpointSlice>();
             for (int step = 0; step < 5; step++) {
-                var pods = randomPods(random);
+                var pods = randomPods(random, built);
                 execute(plan(pods, List.copyOf(slices.values())), slices);
 
                 var left = plan(pods, List.copyOf(slices.values()));
@@ -152,12 +154,14 @@ class EndpointSlicePlannerTest {
         }
     }
 
-    private static List<Pod> randomPods(SplittableRandom random) {
+    private static List<Pod> randomPods(SplittableRandom random, Map<String, Pod> built) {
         var pods = new ArrayList<Pod>();
         int count = random.nextInt(0, 400);
         for (int i = 0; i < count; i++) {
             if (random.nextInt(3) > 0) {
-                pods.add(pod("p" + i, random.nextInt(8) == 0 ? 9090 : 8080));
+                var name = "p" + i;
+                int port = random.nextInt(8) == 0 ? 9090 : 8080;
+                pods.add(built.computeIfAbsent(name + ":" + port, key -> pod(name, port)));
             }
         }
         return pods;
@@ -190,11 +194,11 @@ class EndpointSlicePlannerTest {
                 slices.values().stream()
                         .flatMap(slice -> slice.getEndpoints().stream())
                         .map(endpoint -> endpoint.getTargetRef().getUid())
+                        .sorted()
                         .toList();
         assertThat(uids)
                 .as(seed)
-                .containsExactlyInAnyOrderElementsOf(
-                        pods.stream().map(pod -> pod.getMetadata().getUid()).toList());
+                .isEqualTo(pods.stream().map(pod -> pod.getMetadata().getUid()).sorted().toList());
         assertThat(slices.values())
                 .as(seed)
                 .allMatch(slice ->

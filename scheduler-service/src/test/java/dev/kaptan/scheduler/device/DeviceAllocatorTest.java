@@ -7,11 +7,13 @@ import dev.kaptan.scheduler.model.NodeDescription;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationConfiguration;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -246,9 +248,12 @@ class DeviceAllocatorTest {
     /** A request for N identical devices succeeds exactly when N are available. */
     @Test
     void allocatesNoDeviceTwiceAndFindsAllAvailable() {
+        // Shared, because parsing YAML and compiling selectors is slow.
+        var devices = gpus();
+        var claims = new HashMap<String, ResourceClaim>();
         for (int seed = 0; seed < 300; seed++) {
             var random = new SplittableRandom(seed);
-            var devices = gpus();
+            devices.taken.clear();
             int large = 2;
             int small = 2;
             var given = new HashSet<DeviceId>();
@@ -257,8 +262,9 @@ class DeviceAllocatorTest {
                 int count = random.nextInt(1, 3);
                 boolean fits = count <= (big ? large : small);
                 var claim =
-                        DeviceFixtures.claim(
-                                request("count: " + count + ", " + model(big ? "large" : "small")));
+                        claims.computeIfAbsent(
+                                request("count: " + count + ", " + model(big ? "large" : "small")),
+                                DeviceFixtures::claim);
                 try {
                     var result = devices.allocate(A, claim).getFirst();
                     var got = AllocatedDeviceTracker.exclusiveDevices(result);
