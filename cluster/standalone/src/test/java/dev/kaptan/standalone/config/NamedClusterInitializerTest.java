@@ -2,6 +2,7 @@ package dev.kaptan.standalone.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -11,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +31,16 @@ class NamedClusterInitializerTest {
 
     @Test
     void eachClusterGetsItsOwnPortsAndKeepsThem() throws IOException {
-        Files.writeString(
-                Files.createDirectory(checkout.resolve(".kaptan-earlier")).resolve("ports"),
-                "6543 2479\n");
+        var other = checkout.resolve(".kaptan-other");
+        DataDirectoryMarker.claim(other);
+        new ConfigFile(other)
+                .write(
+                        ClusterConfig.DEFAULTS.with(
+                                Map.of(
+                                        ClusterSetting.PORT,
+                                        "6543",
+                                        ClusterSetting.STATE_PORT,
+                                        "2479")));
 
         var first = ports("first", Map.of());
 
