@@ -21,7 +21,7 @@ class ComposeFilesTest {
     @ValueSource(strings = {"docker-compose.yml", "cli/compose/postgres.yml"})
     void everyServerRestartsAfterAHostReboot(String file) throws IOException {
         Map<String, Map<String, Map<String, Object>>> compose =
-                new Yaml().load(Files.readString(Path.of("..", file)));
+                new Yaml().load(Files.readString(Path.of("../..", file)));
         var restarts = new TreeMap<String, String>();
         compose.getOrDefault("services", Map.of())
                 .forEach((name, service) -> {
