@@ -10,6 +10,12 @@
   <packaging>pom</packaging>
   <name>Kaptan :: bom</name>
   <description>The versions of Kaptan's public artifacts</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
 
   <dependencyManagement>
     <dependencies>

@@ -158,6 +158,8 @@ class KaptanClusterTest {
             createWeb(cluster);
 
             cluster.stop(KaptanCluster.API_SERVER);
+            assertThatThrownBy(() -> cluster.client().pods().list())
+                    .hasMessageContaining("the API server is not running");
             cluster.start();
 
             awaitPods(cluster, "Pending");

@@ -75,10 +75,10 @@ public final class AddedController {
             var own = new PluginContext(name, guard, manager);
             context.set(own);
             try {
-                ControlLoop created = guard.call(() -> plugin.create(own));
+                ControlLoop created = guard.call("", () -> plugin.create(own));
                 loop.set(created);
                 own.awaitSync();
-                guard.run(created::start);
+                guard.run("", created::start);
                 return ReconcileResult.done();
             } catch (RuntimeException failure) {
                 stop();
@@ -102,7 +102,7 @@ public final class AddedController {
                     own.close();
                 }
                 if (created != null) {
-                    closeGuard.run(created::close);
+                    closeGuard.run("", created::close);
                 }
             } catch (PluginGuard.PluginException logged) {
                 LOG.debug("{} was not closed", name, logged);

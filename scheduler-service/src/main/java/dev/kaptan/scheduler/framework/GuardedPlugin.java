@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.api.engine.admission.Reservation;
 import dev.kaptan.plugin.cache.Lister;
 import dev.kaptan.plugin.scheduler.BindPlugin;
 import dev.kaptan.plugin.scheduler.ClusterEvent;
@@ -16,6 +17,7 @@ import dev.kaptan.plugin.scheduler.SchedulerPlugin;
 import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.plugin.scheduler.WaitingPod;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.concurrent.PluginGuard;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -60,7 +63,7 @@ public final class GuardedPlugin
         this.name = plugin.name();
         this.guard = new PluginGuard(name, plugin.timeout());
         new PluginGuard(name, INITIALIZE_TIMEOUT)
-                .run(() -> plugin.initialize(new PluginHandle(client, pods, nodes, waiting)));
+                .run("", () -> plugin.initialize(new PluginHandle(client, pods, nodes, waiting)));
         this.requeueOn =
                 plugin instanceof FilterPlugin filter ? Set.copyOf(filter.requeueOn()) : Set.of();
         this.dependsOnPods = plugin instanceof FilterPlugin filter && filter.dependsOnPods();
@@ -97,13 +100,15 @@ public final class GuardedPlugin
     @Override
     public @Nullable NodePredicate preFilter(PodInfo pod, Snapshot snapshot) {
         var predicate =
-                guard.call(() ->
-                                Optional.ofNullable(
-                                        ((FilterPlugin) plugin).preFilter(pod, snapshot)))
+                guard.call(
+                                pod.uid(),
+                                () ->
+                                        Optional.ofNullable(
+                                                ((FilterPlugin) plugin).preFilter(pod, snapshot)))
                         .orElse(null);
         return predicate == null || predicate instanceof NodePredicate.RejectAll
                 ? predicate
-                : new GuardedPredicate(predicate, snapshot);
+                : new GuardedPredicate(pod.uid(), predicate, snapshot);
     }
 
     /**
@@ -111,12 +116,14 @@ public final class GuardedPlugin
      * threads costs more than most filters. Preemption requests only one Node of each snapshot.
      */
     private final class GuardedPredicate implements NodePredicate {
+        private final String podUid;
         private final NodePredicate predicate;
         private final Snapshot snapshot;
         private Map<NodeInfo, FilterResult> results = Map.of();
         private int calls;
 
-        GuardedPredicate(NodePredicate predicate, Snapshot snapshot) {
+        GuardedPredicate(String podUid, NodePredicate predicate, Snapshot snapshot) {
+            this.podUid = podUid;
             this.predicate = predicate;
             this.snapshot = snapshot;
         }
@@ -124,10 +131,10 @@ public final class GuardedPlugin
         @Override
         public FilterResult filter(NodeInfo node) {
             if (++calls == 2) {
-                results = guard.call(this::filterAll);
+                results = guard.call(podUid, this::filterAll);
             }
             var known = results.get(node);
-            return known == null ? guard.call(() -> predicate.filter(node)) : known;
+            return known == null ? guard.call(podUid, () -> predicate.filter(node)) : known;
         }
 
         private Map<NodeInfo, FilterResult> filterAll() {
@@ -146,11 +153,14 @@ public final class GuardedPlugin
     public long[] score(PodInfo pod, List<? extends NodeInfo> nodes, Snapshot snapshot) {
         var scorer = (ScorePlugin) plugin;
         var unmodifiable = List.copyOf(nodes);
-        return guard.call(() ->
-                scorer.appliesTo(pod, snapshot)
-                        ? requireValid(
-                                scorer.score(pod, unmodifiable, snapshot), unmodifiable.size())
-                        : new long[unmodifiable.size()]);
+        return guard.call(
+                pod.uid(),
+                () ->
+                        scorer.appliesTo(pod, snapshot)
+                                ? requireValid(
+                                        scorer.score(pod, unmodifiable, snapshot),
+                                        unmodifiable.size())
+                                : new long[unmodifiable.size()]);
     }
 
     private static long[] requireValid(long[] scores, int nodes) {
@@ -163,28 +173,44 @@ public final class GuardedPlugin
 
     @Override
     public @Nullable Reservation reserve(PodInfo pod, String nodeName) {
-        return guard.call(
-                        () -> Optional.ofNullable(((ReservePlugin) plugin).reserve(pod, nodeName)))
-                .map(reservation -> new GuardedReservation(reservation, guard))
-                .orElse(null);
+        var result = new CompletableFuture<Optional<Reservation>>();
+        try {
+            guard.run(
+                    pod.uid(),
+                    () ->
+                            result.complete(
+                                    Optional.ofNullable(
+                                                    ((ReservePlugin) plugin).reserve(pod, nodeName))
+                                            .map(reservation ->
+                                                    new GuardedReservation(
+                                                            pod.uid(), reservation, guard))));
+            return result.join().orElse(null);
+        } catch (PluginGuard.PluginException failure) {
+            // A call that timed out may still reserve something.
+            var unused =
+                    result.thenAcceptAsync(
+                            late -> late.ifPresent(Reservation::unreserve),
+                            task -> BlockingIoThreads.builder().start(task));
+            throw failure;
+        }
     }
 
-    private record GuardedReservation(Reservation reservation, PluginGuard guard)
+    private record GuardedReservation(String podUid, Reservation reservation, PluginGuard guard)
             implements Reservation {
         @Override
         public void preBind() {
-            guard.run(reservation::preBind);
+            guard.run(podUid, reservation::preBind);
         }
 
         @Override
         public void unreserve() {
-            guard.run(reservation::unreserve);
+            guard.run(podUid, reservation::unreserve);
         }
     }
 
     @Override
     public PermitResult permit(PodInfo pod, String nodeName) {
-        return guard.call(() -> ((PermitPlugin) plugin).permit(pod, nodeName));
+        return guard.call(pod.uid(), () -> ((PermitPlugin) plugin).permit(pod, nodeName));
     }
 
     /** Lists the Pod among the plugin's waiting Pods until there is a decision. */
@@ -197,6 +223,6 @@ public final class GuardedPlugin
 
     @Override
     public boolean bind(PodInfo pod, String nodeName) {
-        return guard.call(() -> ((BindPlugin) plugin).bind(pod, nodeName));
+        return guard.call(pod.uid(), () -> ((BindPlugin) plugin).bind(pod, nodeName));
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -44,8 +45,11 @@ final class ProxyHeaders {
                 exchange.headers(name).forEach(value -> headers.add(Map.entry(name, value)));
             }
         }
-        if (exchange.header("Host") == null) {
-            headers.add(Map.entry("Host", "localhost"));
+        if (exchange.headers("Host").isEmpty()) {
+            headers.add(
+                    Map.entry(
+                            "Host",
+                            Objects.requireNonNullElse(exchange.header("Host"), "localhost")));
         }
         if (upgrade.isEmpty()) {
             headers.add(Map.entry("Connection", "close"));

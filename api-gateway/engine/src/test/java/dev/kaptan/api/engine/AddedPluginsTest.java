@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticators;
+import dev.kaptan.api.engine.authorization.AddedAuthorizers;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
@@ -212,6 +217,40 @@ class AddedPluginsTest {
                         CLUSTER.server.authorizer().authorize(account, request)
                                 instanceof Authorizer.Decision.Allowed)
                 .isEqualTo(allowed);
+    }
+
+    @Test
+    void aBrokenAuthenticatorDoesNotDisableTheNextOne() {
+        TokenAuthenticator broken =
+                (token, audiences) -> {
+                    throw new IllegalStateException("broken");
+                };
+        TokenAuthenticator next =
+                (token, audiences) ->
+                        token.equals("known")
+                                ? new TokenAuthenticator.Identity(User.of("ada"))
+                                : null;
+        var union = TokenAuthenticators.added(Plugins.of(broken, next));
+
+        assertThat(union.authenticate("known", List.of()).user().name()).isEqualTo("ada");
+        assertThatThrownBy(() -> union.authenticate("other", List.of()))
+                .isInstanceOf(InvalidTokenException.class);
+    }
+
+    /** A kubelet would restart an API server whose probes fail. */
+    @ParameterizedTest
+    @CsvSource({"/livez, true", "/readyz, true", "/version, false"})
+    void anAddedAuthorizerCannotDenyHealthProbes(String path, boolean allowed) {
+        Authorizer rbac = (user, request) -> new Authorizer.Decision.Allowed("");
+        Authorizer added = (user, request) -> new Authorizer.Decision.Denied("");
+
+        var decision =
+                AddedAuthorizers.around(List.of(rbac), Plugins.of(added))
+                        .authorize(
+                                User.anonymous(),
+                                RequestInfoFactory.parse("GET", path, QueryParameters.NONE));
+
+        assertThat(decision instanceof Authorizer.Decision.Allowed).isEqualTo(allowed);
     }
 
     @Test

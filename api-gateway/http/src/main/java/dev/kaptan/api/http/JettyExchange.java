@@ -64,7 +64,11 @@ public final class JettyExchange extends Exchange {
 
     @Override
     public @Nullable String header(String name) {
-        return request.getHeaders().get(name);
+        var value = request.getHeaders().get(name);
+        // HTTP/2 has the pseudo-header :authority in its place.
+        return value == null && name.equalsIgnoreCase("Host")
+                ? request.getHttpURI().getAuthority()
+                : value;
     }
 
     @Override

@@ -121,6 +121,9 @@ public final class InMemoryBackend implements Backend {
 
                     @Override
                     public void start(Cleanups stop) {
+                        if (server.isDone()) {
+                            server = new CompletableFuture<>();
+                        }
                         try {
                             var started = startServer(plugins, stop);
                             server.complete(started);
@@ -148,7 +151,8 @@ public final class InMemoryBackend implements Backend {
             }
         }
         stop.add(transport);
-        stop.add(() -> server = new CompletableFuture<>());
+        stop.add(() ->
+                server = CompletableFuture.failedFuture(new IllegalStateException("stopped")));
         return started;
     }
 

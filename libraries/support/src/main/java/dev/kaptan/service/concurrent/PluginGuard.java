@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -34,15 +34,20 @@ public final class PluginGuard {
     private static final long IDLE_SECONDS = 5;
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The number of abandoned calls at which a scope accepts no further calls. */
-    static final int MAX_STUCK_CALLS = 16;
+    /** The number of calls past their timeout at which a scope accepts no further calls. */
+    static final int MAX_STUCK_CALLS = 4;
 
     private final String name;
     private final Duration timeout;
     private final Predicate<RuntimeException> expected;
     private final Executor threads;
-    private final Map<String, Integer> stuckCalls = new ConcurrentHashMap<>();
+    private final Set<RunningCall> abandoned = ConcurrentHashMap.newKeySet();
     private final AtomicLong nextLog = new AtomicLong(System.nanoTime());
+
+    /**
+     * @param deadline as of {@link System#nanoTime}
+     */
+    private record RunningCall(String scope, long deadline, FutureTask<?> task) {}
 
     /** Creates the guard of a plugin for which every exception is a failure. */
     public PluginGuard(String name, Duration timeout) {
@@ -74,38 +79,36 @@ public final class PluginGuard {
     }
 
     /** Runs a call without a result, as {@link #call(String, Callable)} does. */
-    public void run(Runnable work) {
-        call(() -> {
-            work.run();
-            return true;
-        });
-    }
-
-    /** Runs a call, as {@link #call(String, Callable)} does. */
-    public <T> T call(Callable<T> work) {
-        return call("", work);
+    public void run(String scope, Runnable work) {
+        call(
+                scope,
+                () -> {
+                    work.run();
+                    return true;
+                });
     }
 
     /**
      * Runs a call and returns its result. If the timeout expires or the caller is interrupted, the
      * call is interrupted and abandoned.
      *
-     * @param scope calls that ignore the interrupt make only calls of the same scope fail early
+     * @param scope what the call is about, such as a Pod. Calls that outlast their timeout make
+     *     only calls of the same scope fail early
      * @throws PluginException if the call throws, returns null or is abandoned, or too many earlier
      *     calls are still running
      */
     public <T> T call(String scope, Callable<T> work) {
-        if (stuckCalls.getOrDefault(scope, 0) >= MAX_STUCK_CALLS) {
+        if (stuckCalls(scope) >= MAX_STUCK_CALLS) {
             throw failure("earlier calls timed out and are still running", null);
         }
         var task = new FutureTask<>(() -> Objects.requireNonNull(work.call(), "returned null"));
-        var settled = new AtomicBoolean();
+        var call = new RunningCall(scope, System.nanoTime() + timeout.toNanos(), task);
+        var ended = new AtomicBoolean();
         try {
             threads.execute(() -> {
                 task.run();
-                if (settled.getAndSet(true)) {
-                    countStuck(scope, -1);
-                }
+                ended.set(true);
+                abandoned.remove(call);
             });
             return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException full) {
@@ -116,24 +119,29 @@ public final class PluginGuard {
             }
             throw failure(String.valueOf(failed.getCause()), failed.getCause());
         } catch (TimeoutException late) {
-            abandon(scope, task, settled);
+            abandon(call, ended);
             throw failure("timed out after " + timeout.toMillis() + " ms", null);
         } catch (InterruptedException stopping) {
-            abandon(scope, task, settled);
+            abandon(call, ended);
             Thread.currentThread().interrupt();
             throw new PluginException(name, "the call was cancelled", stopping);
         }
     }
 
-    private void abandon(String scope, FutureTask<?> task, AtomicBoolean settled) {
-        if (!settled.getAndSet(true)) {
-            countStuck(scope, 1);
+    private void abandon(RunningCall call, AtomicBoolean ended) {
+        abandoned.add(call);
+        if (ended.get()) {
+            abandoned.remove(call);
         }
-        task.cancel(true);
+        call.task().cancel(true);
     }
 
-    private void countStuck(String scope, int change) {
-        stuckCalls.merge(scope, change, (one, other) -> one + other == 0 ? null : one + other);
+    /** A call that its caller cancelled early is not stuck: any client can cause those. */
+    private long stuckCalls(String scope) {
+        long now = System.nanoTime();
+        return abandoned.stream()
+                .filter(call -> call.scope().equals(scope) && now - call.deadline() >= 0)
+                .count();
     }
 
     /** Logs the stack trace, which the caller's message lacks, at a limited rate. */

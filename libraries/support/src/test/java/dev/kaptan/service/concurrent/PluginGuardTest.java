@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 
 class PluginGuardTest {
 
@@ -30,15 +31,45 @@ class PluginGuardTest {
         assertThat(Thread.interrupted()).isTrue();
     }
 
+    /** A client's short timeout cancels calls, and must not lock the plugin for other clients. */
     @Test
-    void callsThatIgnoreInterruptsAreLimitedPerScopeUntilTheyReturn() {
+    void callsThatWereCancelledWithinTheirTimeoutFailNoOthers() {
         var blocked = new Semaphore(0);
         for (int i = 0; i < PluginGuard.MAX_STUCK_CALLS; i++) {
             abandon("pods", blocked);
         }
-        assertThatThrownBy(() -> guard.call("pods", () -> 1))
-                .hasMessage("plugin \"P\" failed: earlier calls timed out and are still running");
-        assertThat(guard.call("leases", () -> 1)).isEqualTo(1);
+
+        assertThat(guard.call("pods", () -> 1)).isEqualTo(1);
+        blocked.release(PluginGuard.MAX_STUCK_CALLS);
+    }
+
+    @Test
+    void callsThatOutlastTheirTimeoutAreLimitedPerScopeUntilTheyReturn() {
+        var guard = new PluginGuard("P", Duration.ofMillis(200));
+        var blocked = new Semaphore(0);
+        var started = new AtomicInteger();
+        Polling.await("stuck calls")
+                .until(() -> {
+                    assertThatThrownBy(() ->
+                                    guard.run(
+                                            "pods",
+                                            () -> {
+                                                started.incrementAndGet();
+                                                blocked.acquireUninterruptibly();
+                                            }))
+                            .isInstanceOf(PluginException.class);
+                    return started.get() == PluginGuard.MAX_STUCK_CALLS;
+                });
+
+        Polling.await("the limit")
+                .untilAsserted(() ->
+                        assertThatThrownBy(() -> guard.call("pods", () -> 1))
+                                .hasMessage(
+                                        "plugin \"P\" failed: earlier calls timed out and are still"
+                                                + " running"));
+        Polling.await("another scope")
+                .ignoreException(PluginException.class)
+                .until(() -> guard.call("leases", () -> true));
         blocked.release(PluginGuard.MAX_STUCK_CALLS);
         Polling.await("the scope recovers")
                 .ignoreException(PluginException.class)
@@ -47,7 +78,7 @@ class PluginGuardTest {
 
     @Test
     void aNullResultIsAFailure() {
-        assertThatThrownBy(() -> guard.call(() -> null))
+        assertThatThrownBy(() -> guard.call("", () -> null))
                 .isInstanceOf(PluginException.class)
                 .hasMessageContaining("returned null");
     }

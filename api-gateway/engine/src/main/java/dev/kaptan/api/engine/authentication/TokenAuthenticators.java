@@ -14,12 +14,32 @@ public final class TokenAuthenticators {
 
     private TokenAuthenticators() {}
 
-    /** Returns the union of the added authenticators. One that fails makes the token invalid. */
+    /**
+     * Returns the union of the added authenticators. If one rejects a token or fails, the token is
+     * invalid unless a later one accepts it, as in upstream's union.
+     */
     public static TokenAuthenticator added(Plugins plugins) {
-        return union(
+        var all =
                 plugins.ofType(TokenAuthenticator.class).stream()
                         .map(each -> guarded(each.name(), each))
-                        .toList());
+                        .toList();
+        return (token, audiences) -> {
+            InvalidTokenException first = null;
+            for (TokenAuthenticator member : all) {
+                try {
+                    Identity identity = member.authenticate(token, audiences);
+                    if (identity != null) {
+                        return identity;
+                    }
+                } catch (InvalidTokenException e) {
+                    first = first == null ? e : first;
+                }
+            }
+            if (first != null) {
+                throw first;
+            }
+            return null;
+        };
     }
 
     /** Runs a user's authenticator under a {@link PluginGuard}, with a name for its failures. */
@@ -28,7 +48,9 @@ public final class TokenAuthenticators {
                 new PluginGuard(name, plugin.timeout(), InvalidTokenException.class::isInstance);
         return (token, audiences) -> {
             try {
-                return guard.call(() -> Optional.ofNullable(plugin.authenticate(token, audiences)))
+                return guard.call(
+                                Integer.toString(token.hashCode()),
+                                () -> Optional.ofNullable(plugin.authenticate(token, audiences)))
                         .orElse(null);
             } catch (PluginGuard.PluginException failure) {
                 throw new InvalidTokenException(String.valueOf(failure.getMessage()));

@@ -4,6 +4,7 @@ import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.concurrent.PluginGuard;
 
 import java.util.List;
@@ -21,11 +22,14 @@ public final class AddedAuthorizers {
                     "system:node:",
                     "system:serviceaccount:kube-system:");
 
+    private static final Set<String> PROBE_PATHS = Set.of("/healthz", "/livez", "/readyz");
+
     private AddedAuthorizers() {}
 
     /**
      * Returns the union in which the added authorizers come first, so that they can deny. For the
-     * cluster's components they come last, so that a broken one does not stop the cluster.
+     * cluster's components and for health probes they come last, so that a broken one does not stop
+     * the cluster.
      */
     public static Authorizer around(List<Authorizer> configured, Plugins plugins) {
         var added =
@@ -38,7 +42,8 @@ public final class AddedAuthorizers {
         }
         var addedFirst = union(added, configured);
         return (user, request) ->
-                (isComponent(user) ? addedLast : addedFirst).authorize(user, request);
+                (isComponent(user) || isProbe(request) ? addedLast : addedFirst)
+                        .authorize(user, request);
     }
 
     private static Authorizer union(List<Authorizer> first, List<Authorizer> second) {
@@ -47,6 +52,10 @@ public final class AddedAuthorizers {
 
     private static boolean isComponent(User user) {
         return COMPONENT_PREFIXES.stream().anyMatch(user.name()::startsWith);
+    }
+
+    private static boolean isProbe(RequestInfo request) {
+        return !request.resourceRequest() && PROBE_PATHS.contains(request.path());
     }
 
     private static Authorizer guarded(Authorizer plugin) {

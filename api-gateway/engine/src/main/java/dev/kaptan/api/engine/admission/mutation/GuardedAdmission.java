@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.admission.AdmissionPlugin;
@@ -111,13 +112,13 @@ public final class GuardedAdmission implements MutatingAdmissionPlugin, Validati
         }
     }
 
-    /** Returns the copy after the call. Calls that hang for one resource do not affect others. */
+    /** Returns the copy after the call. Calls that hang for one object do not affect others. */
     private AdmissionAttributes call(
             AdmissionAttributes request, Consumer<AdmissionRequest> method) {
         var copy = request.detached();
         try {
             guard.call(
-                    request.served().kind().plural(),
+                    scope(request),
                     () -> {
                         method.accept(copy);
                         return copy;
@@ -130,5 +131,16 @@ public final class GuardedAdmission implements MutatingAdmissionPlugin, Validati
         }
         request.effects().addAll(copy.effects());
         return copy;
+    }
+
+    /** A controller that retries a Pod gives it a new name each time, but the same prefix. */
+    private static String scope(AdmissionAttributes request) {
+        var object = request.object();
+        var prefix = object == null ? "" : Json.text(object, "metadata", "generateName");
+        return String.join(
+                "/",
+                request.served().kind().plural(),
+                request.namespace(),
+                prefix.isEmpty() ? request.name() : prefix);
     }
 }
