@@ -1,6 +1,5 @@
 package dev.kaptan.scheduler.framework;
 
-import dev.kaptan.api.engine.admission.Reservation;
 import dev.kaptan.plugin.cache.Lister;
 import dev.kaptan.plugin.scheduler.BindPlugin;
 import dev.kaptan.plugin.scheduler.ClusterEvent;
