@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -63,6 +65,9 @@ class AdmissionWebhooksTest {
         gateway.addLoopbackEndpoint("hooks", port());
         configure(MUTATING, "labels", service("/label"), "Fail", TIMEOUT_SECONDS);
         configure(VALIDATING, "words", service("/refuse"), "Fail", TIMEOUT_SECONDS);
+        configure(VALIDATING, "envtest", url(port(), "//refuse"), "Fail", TIMEOUT_SECONDS);
+        configure(VALIDATING, "dots", url(port(), "/../a/.././refuse/"), "Fail", TIMEOUT_SECONDS);
+        configure(VALIDATING, "slash", service("/refuse/"), "Fail", TIMEOUT_SECONDS);
         configure(VALIDATING, "silent", url(port(), "/silent"), "Fail", TIMEOUT_SECONDS);
         configure(VALIDATING, "late", url(port(), "/late"), "Fail", 2);
         configure(VALIDATING, "gone", url(1, "/gone"), "Fail", 2);
@@ -191,6 +196,12 @@ class AdmissionWebhooksTest {
         assertThat(response.statusCode()).isEqualTo(403);
         assertThat(message(response))
                 .isEqualTo("admission webhook \"words.example.com\" denied the request: not today");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"envtest", "dots", "slash"})
+    void cleansThePathOfAWebhook(String webhook) throws Exception {
+        assertThat(message(map("unclean", webhook))).endsWith("denied the request: not today");
     }
 
     @Test

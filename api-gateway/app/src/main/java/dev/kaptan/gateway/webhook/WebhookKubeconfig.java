@@ -7,6 +7,7 @@ import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.webhook.WebhookUrls;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
@@ -97,7 +98,7 @@ record WebhookKubeconfig(
         var files = new ArrayList<>(List.of(place));
         return new WebhookKubeconfig(
                 files,
-                URI.create(server),
+                WebhookUrls.clean(URI.create(server)),
                 TlsContexts.trusting(
                         identity(user, files),
                         pem(cluster, "certificate-authority", files),

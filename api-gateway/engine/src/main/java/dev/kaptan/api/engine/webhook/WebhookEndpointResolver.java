@@ -48,7 +48,7 @@ public final class WebhookEndpointResolver {
         String query = "?timeout=" + timeout.toSeconds() + "s";
         String url = clientConfig.path("url").asString("");
         if (!url.isEmpty()) {
-            URI uri = uri(url + query);
+            URI uri = WebhookUrls.clean(uri(url + query));
             return new WebhookEndpoint(
                     uri, String.valueOf(uri.getHost()), authorities, uri.toString());
         }
@@ -57,7 +57,7 @@ public final class WebhookEndpointResolver {
         String name = service.path("name").asString("");
         int port = service.path("port").asInt(HTTPS);
         String path = service.path("path").asString("");
-        String rest = (path.startsWith("/") ? path : "/" + path) + query;
+        String rest = WebhookUrls.cleanPath(path) + query;
         String serverName = name + "." + namespace + ".svc";
         String shown = "https://" + serverName + ":" + port + rest;
         URI route = caller.route(namespace, name);
