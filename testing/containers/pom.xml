@@ -14,6 +14,8 @@
   <description>Tests of the Testcontainers module and of the Compose cluster, on a simulated Docker Desktop</description>
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
+    <!-- It has only tests, and so no JAR. -->
+    <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencies>
     <!-- Only for the build order: the images are built from its distribution. -->

@@ -20,14 +20,17 @@ public class GreetingController implements ControllerPlugin {
     @Override
     public ControlLoop create(ControllerContext context) {
         var greetings = context.lister(Greeting.class);
-        return context.controllerFor(Greeting.class, key -> {
-            var cached = greetings.get(key); // shared with other controllers, so read-only
-            if (cached != null) {
-                var greeting = context.client().getKubernetesSerialization().clone(cached);
-                greeting.setStatus(new Greeting.Status("Hello, " + cached.getSpec().who() + "!"));
-                context.client().resource(greeting).updateStatus();
-            }
-            return ReconcileResult.done();
-        });
+        return context.controllerFor(
+                Greeting.class,
+                key -> {
+                    var cached = greetings.get(key); // shared with other controllers, so read-only
+                    if (cached != null) {
+                        var greeting = context.client().getKubernetesSerialization().clone(cached);
+                        greeting.setStatus(
+                                new Greeting.Status("Hello, " + cached.getSpec().who() + "!"));
+                        context.client().resource(greeting).updateStatus();
+                    }
+                    return ReconcileResult.done();
+                });
     }
 }

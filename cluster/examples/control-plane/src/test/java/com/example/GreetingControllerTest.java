@@ -23,13 +23,16 @@ class GreetingControllerTest {
         ada.setSpec(new Greeting.Spec("Ada"));
         client.resource(ada).create();
 
-        var greeted = client.resource(ada).waitUntilCondition(each -> each.getStatus() != null, 1, TimeUnit.MINUTES);
+        var greeted =
+                client.resource(ada)
+                        .waitUntilCondition(each -> each.getStatus() != null, 1, TimeUnit.MINUTES);
 
         assertThat(greeted.getStatus().message()).isEqualTo("Hello, Ada!");
     }
 
     @Test
     void thereAreNoPods() {
-        assertThat(client.getApiResources("v1").getResources()).noneMatch(resource -> resource.getName().equals("pods"));
+        assertThat(client.getApiResources("v1").getResources())
+                .noneMatch(resource -> resource.getName().equals("pods"));
     }
 }

@@ -18,7 +18,9 @@ class PreferCheapZoneTest {
             cluster.stop("scheduler"); // so that it starts with the label in its cache
             client.nodes()
                     .withName("node-2")
-                    .patch("{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"cheap\"}}}");
+                    .patch(
+                            "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\":"
+                                    + " \"cheap\"}}}");
             cluster.start();
 
             for (var name : new String[] {"a", "b", "c"}) {
