@@ -56,6 +56,7 @@
     <module>node-agent/network</module>
     <module>node-agent/app</module>
     <module>cluster/core</module>
+    <module>cluster/exploration</module>
     <module>cluster/starter</module>
     <module>cluster/standalone</module>
     <module>junit/testcontainers</module>
@@ -279,6 +280,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-junit-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-exploration</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -29,6 +29,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-standalone</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-exploration</artifactId>
+    </dependency>
     <!-- Starts the programs of kaptan envtest. -->
     <dependency>
       <groupId>io.fabric8</groupId>

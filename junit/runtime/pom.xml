@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-junit-runtime</artifactId>
   <name>Kaptan :: junit-runtime</name>
-  <description>The in-memory cluster behind kaptan-junit and kaptan envtest</description>
+  <description>The in-memory cluster behind kaptan-junit</description>
 
   <properties>
     <!-- kaptan-junit loads this module in Java 21 projects. -->
@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-cluster</artifactId>
+      <artifactId>kaptan-exploration</artifactId>
     </dependency>
   </dependencies>
 </project>
