@@ -5,10 +5,10 @@ import dev.kaptan.cli.envtest.EnvtestApiServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.testcluster.JunitClusterProvider;
-import dev.kaptan.testcluster.TestCluster;
-import dev.kaptan.testcluster.gateway.Caller;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;

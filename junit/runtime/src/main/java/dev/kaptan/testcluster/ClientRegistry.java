@@ -2,9 +2,9 @@ package dev.kaptan.testcluster;
 
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.gateway.RequestInterceptor;
 import dev.kaptan.plugin.authentication.User;
-import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.gateway.RequestInterceptor;
 
 import org.jspecify.annotations.Nullable;
 

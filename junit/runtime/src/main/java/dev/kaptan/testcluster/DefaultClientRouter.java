@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.junit.internal.Registration;
-import dev.kaptan.testcluster.gateway.Caller;
 
 import org.jspecify.annotations.Nullable;
 

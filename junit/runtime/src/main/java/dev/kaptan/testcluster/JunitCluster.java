@@ -3,6 +3,9 @@ package dev.kaptan.testcluster;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.timeline.TimelineRenderer;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ContainerRule;
 import dev.kaptan.junit.internal.FaultRegistration;
@@ -13,11 +16,10 @@ import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.testcluster.explore.SupervisedRun;
 import dev.kaptan.testcluster.fault.FaultInjector;
-import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
+import dev.kaptan.testcluster.node.ContainerRules;
 import dev.kaptan.testcluster.rbac.RbacRecorder;
 import dev.kaptan.testcluster.report.ClusterReport;
-import dev.kaptan.testcluster.timeline.TimelineRenderer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ final class JunitCluster implements ClusterBackend {
     private static final Duration BRIEF_IDLE_TIMEOUT = Duration.ofSeconds(2);
 
     private final TestCluster cluster;
+    private final ContainerRules containerRules;
     private final HttpListener listener;
     private final String url;
     private final DefaultClientRouter defaultClients;
@@ -43,15 +46,20 @@ final class JunitCluster implements ClusterBackend {
     private final RbacRecorder rbac = new RbacRecorder();
     private final FaultInjector faults;
 
-    JunitCluster(TestCluster cluster, HttpListener listener, DefaultClientRouter defaultClients) {
+    JunitCluster(
+            TestCluster cluster,
+            ContainerRules containerRules,
+            HttpListener listener,
+            DefaultClientRouter defaultClients) {
         this.cluster = cluster;
+        this.containerRules = containerRules;
         this.listener = listener;
         this.defaultClients = defaultClients;
         url = listener.url();
-        faults = new FaultInjector(cluster.gateway.watches(), cluster.timeline);
-        cluster.gateway.add(rbac);
-        cluster.gateway.add(faults);
-        cluster.store.startRecording();
+        faults = new FaultInjector(cluster.gateway().watches(), cluster.timeline());
+        cluster.gateway().add(rbac);
+        cluster.gateway().add(faults);
+        cluster.store().startRecording();
         listener.start(clients.router(cluster::handler));
     }
 
@@ -90,21 +98,25 @@ final class JunitCluster implements ClusterBackend {
             cluster.deleteNamespace(name);
         } catch (ApiException rejection) {
             // The test has deleted it, or has installed a webhook that objects.
-            cluster.timeline.note(
-                    "kaptan",
-                    "the namespace " + name + " was not deleted: " + rejection.getMessage());
+            cluster.timeline()
+                    .note(
+                            "kaptan",
+                            "the namespace "
+                                    + name
+                                    + " was not deleted: "
+                                    + rejection.getMessage());
         }
     }
 
     @Override
     public Clock clock() {
-        return cluster.clock;
+        return cluster.clock();
     }
 
     @Override
     public void advance(Duration by) {
         cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
-        cluster.clock.advance(by);
+        cluster.clock().advance(by);
         if (cluster.hasComponents()) {
             cluster.nodes().resync();
         }
@@ -133,12 +145,12 @@ final class JunitCluster implements ClusterBackend {
     public Registration simulate(ContainerRule rule) {
         var nodes = cluster.nodes();
         cluster.awaitIdle(BRIEF_IDLE_TIMEOUT); // a container that is starting would miss the rule
-        return cluster.containerRules.add(rule, nodes);
+        return containerRules.add(rule, nodes);
     }
 
     @Override
     public Registration routeService(String namespace, String name, URI target) {
-        return cluster.webhooks.add(namespace, name, target);
+        return cluster.webhooks().add(namespace, name, target)::run;
     }
 
     @Override
@@ -160,7 +172,7 @@ final class JunitCluster implements ClusterBackend {
     public String report(String namespace) {
         cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
         return ClusterReport.of(
-                cluster.store
+                cluster.store()
                         .objects()
                         .filter(each -> Json.text(each, "metadata", "namespace").equals(namespace))
                         .toList());
@@ -168,17 +180,17 @@ final class JunitCluster implements ClusterBackend {
 
     @Override
     public long timelinePosition() {
-        return cluster.timeline.position();
+        return cluster.timeline().position();
     }
 
     @Override
     public String timelineText(long from, int maxEntries) {
-        return TimelineRenderer.text(cluster.timeline.since(from), maxEntries);
+        return TimelineRenderer.text(cluster.timeline().since(from), maxEntries);
     }
 
     @Override
     public String timelineHtml(long from, String title) {
-        return TimelineRenderer.html(cluster.timeline.since(from), title);
+        return TimelineRenderer.html(cluster.timeline().since(from), title);
     }
 
     @Override
@@ -186,9 +198,9 @@ final class JunitCluster implements ClusterBackend {
             Function<String, AutoCloseable> startAtUrl, RunSettings settings) {
         var parts =
                 new SupervisedRun.Cluster(
-                        cluster.gateway,
-                        cluster.store,
-                        cluster.timeline,
+                        cluster.gateway(),
+                        cluster.store(),
+                        cluster.timeline(),
                         () -> cluster.busy().isEmpty(),
                         this::url);
         return new SupervisedRun(parts, startAtUrl, settings);

@@ -4,8 +4,10 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
+import dev.kaptan.testcluster.node.ContainerRules;
 
 import java.util.Set;
 
@@ -22,6 +24,7 @@ public final class JunitClusterProvider implements ClusterProvider {
                         ? KubernetesRelease.DEFAULT
                         : KubernetesRelease.parse(kubernetesVersion);
         var builder = KaptanCluster.builder().simulatedNodes(nodes).disable(disabled);
+        var containerRules = new ContainerRules();
         var listener = HttpListener.onLoopback();
         try {
             var cluster =
@@ -29,9 +32,10 @@ public final class JunitClusterProvider implements ClusterProvider {
                             clock ->
                                     InMemoryServerSettings.of(clock, listener.port(), rbac)
                                             .with(release),
-                            builder);
+                            builder,
+                            containerRules);
             cluster.enableComponents();
-            return new JunitCluster(cluster, listener, defaultClients);
+            return new JunitCluster(cluster, containerRules, listener, defaultClients);
         } catch (RuntimeException | Error failure) {
             listener.close();
             throw failure;

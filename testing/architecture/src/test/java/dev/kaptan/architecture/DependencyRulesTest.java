@@ -57,6 +57,7 @@ class DependencyRulesTest {
         "dev.kaptan.agent.simulated..",
         "dev.kaptan.agent.worker..",
         "dev.kaptan.cluster..",
+        "dev.kaptan.exploration..",
         "dev.kaptan.testcluster..",
         "dev.kaptan.junit.."
     };
@@ -172,7 +173,11 @@ class DependencyRulesTest {
     @Test
     void theCliDoesNotDependOnJunit() {
         noClasses()
-                .that(resideInAnyPackage("dev.kaptan.cli..", "dev.kaptan.standalone.."))
+                .that(
+                        resideInAnyPackage(
+                                "dev.kaptan.cli..",
+                                "dev.kaptan.standalone..",
+                                "dev.kaptan.exploration.."))
                 .should()
                 .dependOnClassesThat(
                         resideInAnyPackage("dev.kaptan.junit..", "dev.kaptan.testcluster.."))

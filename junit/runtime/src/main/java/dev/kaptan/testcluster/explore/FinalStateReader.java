@@ -1,11 +1,11 @@
 package dev.kaptan.testcluster.explore;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.exploration.timeline.ObjectFields;
+import dev.kaptan.exploration.timeline.RecordingStore;
+import dev.kaptan.exploration.timeline.Timeline;
+import dev.kaptan.exploration.timeline.TimelineEntry;
 import dev.kaptan.junit.internal.FinalState;
-import dev.kaptan.testcluster.timeline.ObjectFields;
-import dev.kaptan.testcluster.timeline.RecordingStore;
-import dev.kaptan.testcluster.timeline.Timeline;
-import dev.kaptan.testcluster.timeline.TimelineEntry;
 
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.testcluster.explore;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.testcluster.timeline.Timeline;
-import dev.kaptan.testcluster.timeline.TimelineEntry;
+import dev.kaptan.exploration.timeline.Timeline;
+import dev.kaptan.exploration.timeline.TimelineEntry;
 
 import tools.jackson.databind.JsonNode;
 

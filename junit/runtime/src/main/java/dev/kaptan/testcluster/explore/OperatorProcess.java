@@ -4,10 +4,10 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
-import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.gateway.ClientRequest;
-import dev.kaptan.testcluster.gateway.OpenWatches;
-import dev.kaptan.testcluster.gateway.RequestInterceptor;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.gateway.ClientRequest;
+import dev.kaptan.exploration.gateway.OpenWatches;
+import dev.kaptan.exploration.gateway.RequestInterceptor;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

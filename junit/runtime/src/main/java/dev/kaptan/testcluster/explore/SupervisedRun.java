@@ -1,16 +1,16 @@
 package dev.kaptan.testcluster.explore;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.gateway.ClusterGateway;
+import dev.kaptan.exploration.timeline.ObjectFields;
+import dev.kaptan.exploration.timeline.RecordingStore;
+import dev.kaptan.exploration.timeline.Timeline;
+import dev.kaptan.exploration.timeline.TimelineEntry;
 import dev.kaptan.junit.internal.FinalState;
 import dev.kaptan.junit.internal.InjectionPoint;
 import dev.kaptan.junit.internal.OperatorRun;
 import dev.kaptan.junit.internal.RunSettings;
-import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.gateway.ClusterGateway;
-import dev.kaptan.testcluster.timeline.ObjectFields;
-import dev.kaptan.testcluster.timeline.RecordingStore;
-import dev.kaptan.testcluster.timeline.Timeline;
-import dev.kaptan.testcluster.timeline.TimelineEntry;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,17 +3,16 @@ package dev.kaptan.testcluster.explore;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.exploration.gateway.ClientRequest;
+import dev.kaptan.exploration.gateway.ClusterGateway;
+import dev.kaptan.exploration.gateway.OpenWatches;
+import dev.kaptan.exploration.gateway.RequestInterceptor;
+import dev.kaptan.exploration.gateway.ResponseLostException;
+import dev.kaptan.exploration.timeline.Timeline;
 import dev.kaptan.junit.internal.InjectionPoint;
-import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
-import dev.kaptan.testcluster.gateway.ClientRequest;
-import dev.kaptan.testcluster.gateway.ClusterGateway;
-import dev.kaptan.testcluster.gateway.OpenWatches;
-import dev.kaptan.testcluster.gateway.RequestInterceptor;
-import dev.kaptan.testcluster.gateway.ResponseLostException;
-import dev.kaptan.testcluster.timeline.Timeline;
 
 import org.jspecify.annotations.Nullable;
 
@@ -243,16 +242,16 @@ final class WriteFaultInjector implements RequestInterceptor {
                 stale = true;
                 BlockingIoThreads.builder().name("kaptan-stale-cache").start(() -> catchUp(lag));
             } else {
-                lag.close();
+                lag.run();
             }
         }
     }
 
     /** Delivers the withheld events once the operator has made no request for the quiet period. */
-    private void catchUp(Registration lag) {
+    private void catchUp(Runnable lag) {
         long end = System.nanoTime() + MAX_STALE_PERIODS * quietPeriod.toNanos();
         lastRequestNanos = System.nanoTime();
-        try (lag) {
+        try {
             for (long wait = quietPeriod.toNanos();
                     wait > 0 && System.nanoTime() - end < 0;
                     wait = lastRequestNanos + quietPeriod.toNanos() - System.nanoTime()) {
@@ -262,6 +261,7 @@ final class WriteFaultInjector implements RequestInterceptor {
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } finally {
+            lag.run();
             stale = false;
         }
     }

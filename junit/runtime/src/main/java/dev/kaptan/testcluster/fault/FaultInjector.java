@@ -3,16 +3,15 @@ package dev.kaptan.testcluster.fault;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
+import dev.kaptan.exploration.gateway.ClientRequest;
+import dev.kaptan.exploration.gateway.OpenWatches;
+import dev.kaptan.exploration.gateway.RequestInterceptor;
+import dev.kaptan.exploration.gateway.ResponseLostException;
+import dev.kaptan.exploration.gateway.WatchRelay;
+import dev.kaptan.exploration.timeline.Timeline;
 import dev.kaptan.junit.internal.FaultRegistration;
 import dev.kaptan.junit.internal.FaultSpec;
 import dev.kaptan.junit.internal.FaultSpec.Effect;
-import dev.kaptan.junit.internal.Registration;
-import dev.kaptan.testcluster.gateway.ClientRequest;
-import dev.kaptan.testcluster.gateway.OpenWatches;
-import dev.kaptan.testcluster.gateway.RequestInterceptor;
-import dev.kaptan.testcluster.gateway.ResponseLostException;
-import dev.kaptan.testcluster.gateway.WatchRelay;
-import dev.kaptan.testcluster.timeline.Timeline;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +33,7 @@ public final class FaultInjector implements RequestInterceptor {
 
         private final FaultSpec spec;
         private final AtomicInteger hits = new AtomicInteger();
-        private Registration lag = () -> {};
+        private Runnable lag = () -> {};
 
         ActiveFault(FaultSpec spec) {
             this.spec = spec;
@@ -71,7 +70,7 @@ public final class FaultInjector implements RequestInterceptor {
         @Override
         public void close() {
             faults.remove(this);
-            lag.close();
+            lag.run();
         }
     }
 

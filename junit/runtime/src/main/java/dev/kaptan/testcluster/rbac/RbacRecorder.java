@@ -1,8 +1,8 @@
 package dev.kaptan.testcluster.rbac;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.testcluster.gateway.ClientRequest;
-import dev.kaptan.testcluster.gateway.RequestInterceptor;
+import dev.kaptan.exploration.gateway.ClientRequest;
+import dev.kaptan.exploration.gateway.RequestInterceptor;
 
 import java.net.HttpURLConnection;
 import java.util.List;

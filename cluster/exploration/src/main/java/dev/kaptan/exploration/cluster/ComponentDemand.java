@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster;
+package dev.kaptan.exploration.cluster;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 

@@ -1,7 +1,9 @@
-package dev.kaptan.testcluster.timeline;
+package dev.kaptan.exploration.timeline;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
+
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.Listener;
 
 import org.jspecify.annotations.Nullable;
 

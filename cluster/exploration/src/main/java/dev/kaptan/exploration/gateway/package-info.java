@@ -3,6 +3,6 @@
  * and records it.
  */
 @NullMarked
-package dev.kaptan.testcluster.gateway;
+package dev.kaptan.exploration.gateway;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.timeline;
+package dev.kaptan.exploration.timeline;
 
 /** The client behind one request, and whether that request has changed an object. */
 public final class Author {

@@ -1,7 +1,6 @@
-package dev.kaptan.testcluster.gateway;
+package dev.kaptan.exploration.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.junit.internal.Registration;
 
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +34,8 @@ public final class OpenWatches {
         return open.stream().filter(each -> filter.test(each.request())).toList();
     }
 
-    /** Delays the events of open and future watches that match, until the result is closed. */
-    public Registration delay(Predicate<ClientRequest> filter, Duration lag) {
+    /** Delays the events of open and future watches that match, until the result is run. */
+    public Runnable delay(Predicate<ClientRequest> filter, Duration lag) {
         var bounded = lag.compareTo(INDEFINITE) < 0 ? lag : INDEFINITE;
         Function<WatchRelay, Duration> rule =
                 watch -> filter.test(watch.request()) ? bounded : Duration.ZERO;

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.gateway;
+package dev.kaptan.exploration.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;

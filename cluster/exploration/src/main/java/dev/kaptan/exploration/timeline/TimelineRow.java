@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.timeline;
+package dev.kaptan.exploration.timeline;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.gateway;
+package dev.kaptan.exploration.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
@@ -7,9 +7,9 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.testcluster.timeline.Author;
-import dev.kaptan.testcluster.timeline.RecordingStore;
-import dev.kaptan.testcluster.timeline.Timeline;
+import dev.kaptan.exploration.timeline.Author;
+import dev.kaptan.exploration.timeline.RecordingStore;
+import dev.kaptan.exploration.timeline.Timeline;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.timeline;
+package dev.kaptan.exploration.timeline;
 
 import dev.kaptan.api.model.json.Json;
 

@@ -1,7 +1,6 @@
-package dev.kaptan.testcluster;
+package dev.kaptan.exploration.cluster;
 
 import dev.kaptan.api.engine.webhook.WebhookCaller;
-import dev.kaptan.junit.internal.Registration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +10,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Sends the webhook calls for some Services to servers of the test. Thread-safe. */
-final class WebhookRoutes {
+public final class WebhookRoutes {
 
     private final Map<String, URI> routes = new ConcurrentHashMap<>();
 
-    Registration add(String namespace, String service, URI target) {
+    /** Adds a route, and returns the action that removes it. */
+    public Runnable add(String namespace, String service, URI target) {
         if (!target.toString().matches("https?://[^/?#]+/?")) {
             throw new IllegalArgumentException(
                     "the target must look like http://localhost:8080, not " + target);

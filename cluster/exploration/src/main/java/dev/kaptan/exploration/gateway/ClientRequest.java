@@ -1,11 +1,11 @@
-package dev.kaptan.testcluster.gateway;
+package dev.kaptan.exploration.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.exploration.timeline.Author;
 import dev.kaptan.plugin.authorization.RequestInfo;
-import dev.kaptan.testcluster.timeline.Author;
 
 import tools.jackson.databind.JsonNode;
 

@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.gateway;
+package dev.kaptan.exploration.gateway;
 
 /** Tells the transport to close the connection instead of responding. */
 public final class ResponseLostException extends RuntimeException {

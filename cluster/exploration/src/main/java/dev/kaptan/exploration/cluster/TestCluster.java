@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster;
+package dev.kaptan.exploration.cluster;
 
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedNodes;
@@ -15,12 +15,11 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.gateway.ClusterGateway;
+import dev.kaptan.exploration.timeline.RecordingStore;
+import dev.kaptan.exploration.timeline.Timeline;
 import dev.kaptan.service.CpuQuota;
-import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.gateway.ClusterGateway;
-import dev.kaptan.testcluster.node.ContainerRules;
-import dev.kaptan.testcluster.timeline.RecordingStore;
-import dev.kaptan.testcluster.timeline.Timeline;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -35,9 +34,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The preset of {@code @KaptanTest}: a cluster in memory with a timeline, faults and scripted
- * containers. Its controllers, scheduler and nodes start when a request first needs them.
- * Thread-safe.
+ * The preset of {@code @KaptanTest} and {@code kaptan explore}: a cluster in memory with a
+ * timeline, faults and scripted containers. Its controllers, scheduler and nodes start when a
+ * request first needs them. Thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
 
@@ -47,12 +46,12 @@ public final class TestCluster implements AutoCloseable {
     private static final List<String> WAITING_FOR_TIMERS = List.of("retry timers");
     private static final String JSON = "application/json";
 
-    final AdvanceableClock clock = new AdvanceableClock();
-    final Timeline timeline = new Timeline(clock);
-    final WebhookRoutes webhooks = new WebhookRoutes();
-    final ContainerRules containerRules = new ContainerRules();
-    final RecordingStore store;
-    final ClusterGateway gateway;
+    private final AdvanceableClock clock = new AdvanceableClock();
+    private final Timeline timeline = new Timeline(clock);
+    private final WebhookRoutes webhooks = new WebhookRoutes();
+    private final PodScript script;
+    private final RecordingStore store;
+    private final ClusterGateway gateway;
 
     private final InMemoryBackend backend;
     private final KaptanCluster cluster;
@@ -71,6 +70,15 @@ public final class TestCluster implements AutoCloseable {
      * @throws IllegalArgumentException if it names a component that does not exist
      */
     public TestCluster(Function<Clock, InMemoryServerSettings> settings, ClusterBuilder builder) {
+        this(settings, builder, PodScript.NONE);
+    }
+
+    /** Like the other constructor, with a script for the containers of the simulated nodes. */
+    public TestCluster(
+            Function<Clock, InMemoryServerSettings> settings,
+            ClusterBuilder builder,
+            PodScript script) {
+        this.script = script;
         backend = new InMemoryBackend(clock, settings, new Recording());
         store = new RecordingStore(backend.store(), timeline);
         gateway = new ClusterGateway(backend::server, store, timeline, this::prepareFor);
@@ -102,7 +110,7 @@ public final class TestCluster implements AutoCloseable {
 
         @Override
         public PodScript script() {
-            return containerRules;
+            return script;
         }
     }
 
@@ -139,11 +147,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Returns whether the components have been needed so far. */
-    boolean hasComponents() {
+    public boolean hasComponents() {
         return components != null;
     }
 
-    SimulatedNodes nodes() {
+    /** Returns the nodes, and starts the components if necessary. */
+    public SimulatedNodes nodes() {
         startComponents().join();
         return backend.nodes();
     }
@@ -161,7 +170,7 @@ public final class TestCluster implements AutoCloseable {
     /**
      * @throws ApiException if the name is invalid or in use
      */
-    void createNamespace(String name) {
+    public void createNamespace(String name) {
         if (namespaceTerminating) {
             startComponents();
         }
@@ -175,7 +184,7 @@ public final class TestCluster implements AutoCloseable {
      * Starts a deletion. The namespace controller is not started for it until another namespace is
      * created.
      */
-    void deleteNamespace(String name) {
+    public void deleteNamespace(String name) {
         gateway.send("DELETE", "/api/v1/namespaces/" + name, JSON, "{}");
         namespaceTerminating = true;
     }
@@ -192,6 +201,22 @@ public final class TestCluster implements AutoCloseable {
                 throw rejection;
             }
         }
+    }
+
+    public Timeline timeline() {
+        return timeline;
+    }
+
+    public RecordingStore store() {
+        return store;
+    }
+
+    public ClusterGateway gateway() {
+        return gateway;
+    }
+
+    public WebhookRoutes webhooks() {
+        return webhooks;
     }
 
     /** Returns the clock of the API server and all components. */
@@ -213,7 +238,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Waits until the components are idle, and returns what is still busy at the timeout. */
-    List<String> awaitIdle(Duration timeout) {
+    public List<String> awaitIdle(Duration timeout) {
         return poll(this::busy, timeout);
     }
 
@@ -235,7 +260,7 @@ public final class TestCluster implements AutoCloseable {
      * Returns what has work to do. Work moves from the store through watches and queues to requests
      * and timers. Two scans in that order, with no request in between, cannot both miss it.
      */
-    List<String> busy() {
+    public List<String> busy() {
         long activity = backend.activity();
         var busy = scan();
         if (busy.isEmpty()) {
