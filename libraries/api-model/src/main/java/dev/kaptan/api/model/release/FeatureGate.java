@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Upstream's feature gates that are off in at least one supported release, each with the release
- * that enabled it by default. Gates cannot be switched individually.
+ * that enabled it by default. A name is upstream's in upper case, with underscores.
  */
 public enum FeatureGate {
     CONTAINER_RESTART_RULES(V1_35),

@@ -1,22 +1,29 @@
 package dev.kaptan.api.model.release;
 
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** A minor release of Kubernetes whose API a cluster can serve. */
-public enum KubernetesRelease {
-    V1_34(34),
-    V1_35(35),
-    V1_36(36),
-    V1_37(37);
+/**
+ * A minor release of Kubernetes whose API a cluster can serve.
+ *
+ * @param switchedGates the feature gates whose state is the opposite of the release's default
+ */
+public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
+
+    public static final KubernetesRelease V1_34 = new KubernetesRelease(34, Set.of());
+    public static final KubernetesRelease V1_35 = new KubernetesRelease(35, Set.of());
+    public static final KubernetesRelease V1_36 = new KubernetesRelease(36, Set.of());
+    public static final KubernetesRelease V1_37 = new KubernetesRelease(37, Set.of());
 
     /** The release of a cluster that specifies none. */
     public static final KubernetesRelease DEFAULT = V1_37;
 
-    private final int minor;
+    /** The supported releases with their default feature gates, oldest first. */
+    public static final List<KubernetesRelease> ALL = List.of(V1_34, V1_35, V1_36, V1_37);
 
-    KubernetesRelease(int minor) {
-        this.minor = minor;
+    public KubernetesRelease {
+        switchedGates = Set.copyOf(switchedGates);
     }
 
     /**
@@ -26,7 +33,7 @@ public enum KubernetesRelease {
      */
     public static KubernetesRelease parse(String version) {
         String name = version.replaceFirst("^v?(\\d+\\.\\d+)(\\.\\d+)?$", "$1");
-        for (KubernetesRelease release : values()) {
+        for (KubernetesRelease release : ALL) {
             if (release.toString().equals(name)) {
                 return release;
             }
@@ -38,20 +45,37 @@ public enum KubernetesRelease {
 
     /** Returns the supported versions, oldest first. */
     public static List<String> versions() {
-        return Stream.of(values()).map(KubernetesRelease::toString).toList();
-    }
-
-    public int minor() {
-        return minor;
+        return ALL.stream().map(KubernetesRelease::toString).toList();
     }
 
     public boolean isAtLeast(KubernetesRelease other) {
         return minor >= other.minor;
     }
 
-    /** Returns whether the feature is on in this release's default configuration. */
+    /** Returns whether the feature is on. */
     public boolean enables(FeatureGate gate) {
-        return gate.enabledSince != null && isAtLeast(gate.enabledSince);
+        boolean byDefault = gate.enabledSince != null && isAtLeast(gate.enabledSince);
+        return byDefault != switchedGates.contains(gate);
+    }
+
+    /**
+     * Returns this release with a feature gate on or off.
+     *
+     * @throws IllegalArgumentException to enable a gate that no supported release enables, because
+     *     such a feature is not implemented
+     */
+    public KubernetesRelease with(FeatureGate gate, boolean enabled) {
+        if (enables(gate) == enabled) {
+            return this;
+        }
+        if (gate.enabledSince == null) {
+            throw new IllegalArgumentException("Kaptan does not implement this alpha feature");
+        }
+        var switched = new HashSet<>(switchedGates);
+        if (!switched.remove(gate)) {
+            switched.add(gate);
+        }
+        return new KubernetesRelease(minor, switched);
     }
 
     /** Returns the version that the server reports, with the Kaptan release as build metadata. */

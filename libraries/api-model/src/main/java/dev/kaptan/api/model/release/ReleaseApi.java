@@ -10,12 +10,12 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -24,7 +24,8 @@ import java.util.function.BiConsumer;
  */
 public final class ReleaseApi {
 
-    private static final Map<KubernetesRelease, ReleaseApi> ALL = read();
+    private static final JsonNode DECLARATIONS = declarations();
+    private static final Map<KubernetesRelease, ReleaseApi> BY_RELEASE = new ConcurrentHashMap<>();
 
     private final Set<String> absentKinds = new HashSet<>();
     private final Map<String, Set<String>> absentFields = new HashMap<>();
@@ -54,7 +55,7 @@ public final class ReleaseApi {
     }
 
     public static ReleaseApi of(KubernetesRelease release) {
-        return Objects.requireNonNull(ALL.get(release));
+        return BY_RELEASE.computeIfAbsent(release, absent -> new ReleaseApi(release, DECLARATIONS));
     }
 
     public boolean servesKind(String definition) {
@@ -105,15 +106,6 @@ public final class ReleaseApi {
             case "apiextensions" -> "io.k8s.apiextensions-apiserver.pkg.apis." + type;
             default -> "io.k8s.api." + type;
         };
-    }
-
-    private static Map<KubernetesRelease, ReleaseApi> read() {
-        JsonNode declarations = declarations();
-        var all = new EnumMap<KubernetesRelease, ReleaseApi>(KubernetesRelease.class);
-        for (KubernetesRelease release : KubernetesRelease.values()) {
-            all.put(release, new ReleaseApi(release, declarations));
-        }
-        return all;
     }
 
     static JsonNode declarations() {

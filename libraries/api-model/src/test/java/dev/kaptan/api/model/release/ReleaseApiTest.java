@@ -14,14 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 class ReleaseApiTest {
 
     private static final JsonNode DECLARATIONS = ReleaseApi.declarations();
 
     private static List<KubernetesRelease> releasesWith(String definition, String field) {
-        return Stream.of(KubernetesRelease.values())
+        return KubernetesRelease.ALL.stream()
                 .filter(release ->
                         OpenApiDefinitions.openApi(release, definition)
                                 .path("properties")
@@ -45,9 +44,7 @@ class ReleaseApiTest {
     void aKindIsServedFromTheReleaseThatAddedIt() {
         for (var entry : DECLARATIONS.path("releases").properties()) {
             for (String type : Json.strings(entry.getValue().path("kinds"))) {
-                assertThat(
-                                Stream.of(KubernetesRelease.values())
-                                        .filter(release -> serves(release, type)))
+                assertThat(KubernetesRelease.ALL.stream().filter(release -> serves(release, type)))
                         .as(type)
                         .startsWith(KubernetesRelease.parse(entry.getKey()));
             }
