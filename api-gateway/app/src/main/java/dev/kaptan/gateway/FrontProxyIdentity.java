@@ -1,8 +1,8 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.certificate.CertificateSubject;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +21,7 @@ final class FrontProxyIdentity {
 
     static @Nullable SingleCertificateKeyManager of(GatewayProperties properties) {
         var files = properties.frontProxy();
-        return files == null
-                ? null
-                : SingleCertificateKeyManager.load(files.certificate(), files.key());
+        return files == null ? null : PemFiles.identity(files.certificate(), files.key());
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.kaptan.gateway;
 import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ReloadListener;
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
 
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -29,7 +29,7 @@ record ServerTlsMaterial(
         return new ServerTlsMaterial(
                 files.watch(
                         List.of(tls.certificate(), tls.key()),
-                        _ -> SingleCertificateKeyManager.loadPair(tls.certificate(), tls.key()),
+                        _ -> PemFiles.matchingIdentity(tls.certificate(), tls.key()),
                         ReloadListener.NONE),
                 files.watch(
                         List.of(tls.clientCa()),

@@ -20,10 +20,11 @@ import dev.kaptan.gateway.node.LocalEndpoints;
 import dev.kaptan.gateway.node.NodeStreamConnector;
 import dev.kaptan.gateway.node.ProxyRequestForwarder;
 import dev.kaptan.gateway.swagger.SwaggerUiFilter;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.gateway.ui.LoginCodeHandler;
 import dev.kaptan.gateway.ui.WebUiFilter;
 import dev.kaptan.gateway.ui.WebUiSessions;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -152,7 +153,7 @@ class WebConfiguration {
         return new NodeCredentials(
                 files == null
                         ? null
-                        : TlsContexts.client(files.certificate(), files.key(), files.ca()));
+                        : PemFiles.clientContext(files.certificate(), files.key(), files.ca()));
     }
 
     @Bean

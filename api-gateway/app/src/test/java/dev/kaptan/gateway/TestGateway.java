@@ -4,7 +4,8 @@ import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.tls.TlsContexts;
 import dev.kaptan.testing.Polling;
 
 import org.eclipse.jetty.io.EndPoint;
@@ -111,7 +112,8 @@ final class TestGateway implements AutoCloseable {
         port = context.getBean(HttpsServer.class).listener().port();
         var anonymous = TestPki.in(Files.createDirectory(folder.resolve("stranger")), "other-ca");
         var unused = anonymous.client("CN=nobody");
-        untrustedTls = TlsContexts.client(unused.certificate(), unused.key(), pki.authorityFile());
+        untrustedTls =
+                PemFiles.clientContext(unused.certificate(), unused.key(), pki.authorityFile());
         awaitEngine(context.getBean(dev.kaptan.gateway.engine.EngineStarter.class));
     }
 
@@ -180,7 +182,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     SSLContext tls(TestPki.Identity identity) {
-        return TlsContexts.client(identity.certificate(), identity.key(), pki.authorityFile());
+        return PemFiles.clientContext(identity.certificate(), identity.key(), pki.authorityFile());
     }
 
     /** Returns a client whose certificate is not signed by any CA that the gateway trusts. */

@@ -4,8 +4,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -96,7 +95,7 @@ public final class TestPki {
 
     /** Returns the TLS context of a server that advertises this CA to its clients. */
     SSLContext serverTls(Identity identity) {
-        var shown = SingleCertificateKeyManager.load(identity.certificate(), identity.key());
+        var shown = PemFiles.identity(identity.certificate(), identity.key());
         var authorities = PemFiles.certificates(authorityFile());
         return TlsContexts.server(() -> shown, () -> authorities);
     }

@@ -3,7 +3,8 @@ package dev.kaptan.cli.check;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -98,7 +99,7 @@ public record ClusterSecurityProbes(
     /** Returns the scheduler's client certificate, which is valid but has no access to kubelets. */
     private SingleCertificateKeyManager schedulersIdentity() {
         Path clients = directory.resolve("pki/clients");
-        return SingleCertificateKeyManager.load(
+        return PemFiles.identity(
                 clients.resolve("scheduler.conf.crt"), clients.resolve("scheduler.conf.key"));
     }
 

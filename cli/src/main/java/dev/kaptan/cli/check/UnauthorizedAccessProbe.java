@@ -2,8 +2,8 @@ package dev.kaptan.cli.check;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 

@@ -140,7 +140,7 @@ final class ClusterRunner implements AutoCloseable {
                     new PortPublisher(
                             openAdminClient(),
                             engine,
-                            options.features().runs(BuiltInComponent.SERVICELB.key()));
+                            options.features().components().runs(BuiltInComponent.SERVICELB.key()));
         }
     }
 

@@ -9,9 +9,8 @@ import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
 import dev.kaptan.api.engine.server.authentication.ClientCertificateVerifier;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +154,7 @@ final class ApiServerFlags {
      */
     SSLContext tls() {
         var identity =
-                SingleCertificateKeyManager.load(
+                PemFiles.identity(
                         Objects.requireNonNullElse(
                                 certificate, certificates.resolve("apiserver.crt")),
                         Objects.requireNonNullElse(key, certificates.resolve("apiserver.key")));

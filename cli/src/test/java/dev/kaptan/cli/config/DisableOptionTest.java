@@ -35,6 +35,7 @@ class DisableOptionTest {
         var spec = new ConfigFlags().transform(CommandLine.Model.CommandSpec.create());
         new CommandLine(spec).parseArgs(arguments);
         return ClusterFeatures.of(ClusterConfig.DEFAULTS.with(ConfigFlags.specifiedFlags(spec)))
+                .components()
                 .disabled();
     }
 }

@@ -204,15 +204,13 @@ public final class ClusterBuilder {
      *     named does not exist
      */
     public KaptanCluster build() {
-        var added = Plugins.of(plugins);
-        ComponentSelection.requireKnown(disabled, added);
-        ComponentSelection.requireKnown(Objects.requireNonNullElse(only, Set.of()), added);
         var selection =
                 new ComponentSelection(
-                        customResourcesOnly ? genericControllers() : only, Set.copyOf(disabled));
+                        customResourcesOnly ? genericControllers() : only,
+                        disabled,
+                        Plugins.of(plugins));
         var chosen = backend == null ? inMemoryBackend() : backend;
-        return new KaptanCluster(
-                chosen, selection, components(chosen, selection, selection.enabled(added)));
+        return new KaptanCluster(chosen, selection, components(chosen, selection));
     }
 
     private Set<String> genericControllers() {
@@ -243,13 +241,13 @@ public final class ClusterBuilder {
     }
 
     /** Returns the components, each after those that it depends on. */
-    private List<Component> components(
-            Backend chosen, ComponentSelection selection, Plugins enabled) {
+    private List<Component> components(Backend chosen, ComponentSelection selection) {
+        var enabled = selection.enabledPlugins();
         var clients = new ComponentClients(chosen);
         var components = new ArrayList<>(chosen.apiServer(enabled));
         components.add(clients);
-        if (selection.needsControllerManager(enabled)) {
-            components.add(new ControllerManagerComponent(chosen, clients, selection, enabled));
+        if (selection.needsControllerManager()) {
+            components.add(new ControllerManagerComponent(chosen, clients, selection));
         }
         if (selection.runs(SchedulerComponent.NAME)) {
             components.add(new SchedulerComponent(chosen, clients, enabled));

@@ -138,10 +138,7 @@ public final class KaptanCluster implements AutoCloseable {
      * controllers. An empty list says nothing about requests and timers that are under way.
      */
     public List<String> busy() {
-        return components.running().stream()
-                .flatMap(each -> each.busy().stream())
-                .distinct()
-                .toList();
+        return components.busy();
     }
 
     /**

@@ -270,6 +270,22 @@ class KaptanClusterTest {
         }
     }
 
+    @Test
+    void theAdministratorOfOneClusterIsUnknownToAnother() throws IOException {
+        try (var one = KaptanCluster.builder().enableOnly().start();
+                var other = KaptanCluster.builder().enableOnly().start()) {
+            var foreign =
+                    new ConfigBuilder(Config.fromKubeconfig(other.kubeconfig()))
+                            .withClientCertData(
+                                    Config.fromKubeconfig(one.kubeconfig()).getClientCertData())
+                            .withRequestRetryBackoffLimit(0);
+            try (var client = new KubernetesClientBuilder().withConfig(foreign.build()).build()) {
+                assertThatThrownBy(() -> client.namespaces().list())
+                        .hasMessageContaining("Unauthorized");
+            }
+        }
+    }
+
     /** The cluster's own port stands in for a webhook that speaks HTTP/2 (ADR 82). */
     @Test
     @Tag("integration")

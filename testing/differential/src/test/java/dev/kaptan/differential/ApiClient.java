@@ -2,7 +2,7 @@ package dev.kaptan.differential;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.service.tls.InsecureTrustManager;
+import dev.kaptan.service.tls.TlsContexts;
 import dev.kaptan.testing.Polling;
 
 import tools.jackson.databind.JsonNode;
@@ -24,7 +24,7 @@ public final class ApiClient implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .sslContext(InsecureTrustManager.context())
+                    .sslContext(TlsContexts.insecure())
                     .executor(Runnable::run)
                     .build();
     private final String server;

@@ -1,8 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
 import dev.kaptan.gateway.tls.PemFiles;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.service.tls.TlsContexts;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
@@ -57,8 +56,7 @@ final class EtcdChannelFactory {
                     GrpcSslContexts.forClient().trustManager(TlsContexts.trustManager(authority));
             var identity = tls.identity();
             if (identity != null) {
-                context.keyManager(
-                        SingleCertificateKeyManager.load(identity.certificate(), identity.key()));
+                context.keyManager(PemFiles.identity(identity.certificate(), identity.key()));
             }
             return GrpcSslContexts.configure(context, SslProvider.JDK).build();
         } catch (SSLException e) {

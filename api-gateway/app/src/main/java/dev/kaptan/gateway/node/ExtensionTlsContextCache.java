@@ -1,9 +1,10 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.service.tls.ServerNameTrustManager;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public final class ExtensionTlsContextCache {
             SSLContext created =
                     server.insecureSkipTlsVerify()
                             ? TlsContexts.insecure(identity)
-                            : TlsContexts.trusting(
+                            : PemFiles.trusting(
                                     identity,
                                     server.caBundle(),
                                     trust ->

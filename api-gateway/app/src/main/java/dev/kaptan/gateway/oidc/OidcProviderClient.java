@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.httpclient.ReconnectingHttpClient;
@@ -29,7 +29,7 @@ final class OidcProviderClient {
                 ReconnectingHttpClient.forCalls()
                         .connectTimeout(CONNECT_TIMEOUT)
                         .proxy(proxies)
-                        .sslContext(TlsContexts.trusting(authorities, UnaryOperator.identity()))
+                        .sslContext(PemFiles.trusting(authorities, UnaryOperator.identity()))
                         .build();
         return uri -> get(client, proxies, uri);
     }

@@ -6,8 +6,8 @@ import dev.kaptan.api.engine.server.authentication.CredentialAuthenticator;
 import dev.kaptan.api.engine.server.authentication.RequestAuthenticator;
 import dev.kaptan.api.engine.server.exchange.AuthenticatedUser;
 import dev.kaptan.gateway.reload.DerivedValue;
-import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationProvider;

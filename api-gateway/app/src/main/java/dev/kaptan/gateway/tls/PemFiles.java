@@ -1,5 +1,9 @@
 package dev.kaptan.gateway.tls;
 
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
+import dev.kaptan.service.tls.TlsContexts;
+
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.pem.PemContent;
 
 import java.io.IOException;
@@ -16,15 +20,74 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** Reads keys and certificates from PEM files. Every error names the file. */
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** Reads keys, certificates and client contexts from PEM files. Every error names the file. */
 public final class PemFiles {
 
     private static final Pattern PUBLIC_KEY =
             Pattern.compile("-----BEGIN PUBLIC KEY-----([^-]+)-----END PUBLIC KEY-----");
 
     private PemFiles() {}
+
+    /** Reads a certificate chain and its key. */
+    public static SingleCertificateKeyManager identity(Path certificate, Path key) {
+        return new SingleCertificateKeyManager(certificates(certificate), privateKey(key));
+    }
+
+    /** Parses a certificate chain and its key from user-supplied PEM text. */
+    public static SingleCertificateKeyManager identity(String certificates, String key) {
+        return new SingleCertificateKeyManager(certificates(certificates), privateKey(key));
+    }
+
+    /**
+     * Like {@link #identity(Path, Path)}, but verifies that the key matches the certificate,
+     * because a rotation may have replaced only one of the files so far.
+     *
+     * @throws IllegalArgumentException if they do not match
+     */
+    public static SingleCertificateKeyManager matchingIdentity(Path certificate, Path key) {
+        var identity = identity(certificate, key);
+        if (!identity.keyMatchesCertificate()) {
+            throw new IllegalArgumentException(
+                    "the key in " + key + " does not match the certificate in " + certificate);
+        }
+        return identity;
+    }
+
+    /** Creates a client context that presents a certificate and trusts {@code authorities}. */
+    public static SSLContext clientContext(Path certificate, Path key, Path authorities) {
+        return TlsContexts.client(
+                identity(certificate, key), TlsContexts.trustManager(certificates(authorities)));
+    }
+
+    /**
+     * Creates a client context without a client certificate.
+     *
+     * @param authorities PEM certificates, or empty for the JVM's trust store
+     * @param server adds further checks of the server's certificate
+     * @throws IllegalArgumentException if the CAs cannot be parsed
+     */
+    public static SSLContext trusting(
+            String authorities, UnaryOperator<X509ExtendedTrustManager> server) {
+        return trusting(null, authorities, server);
+    }
+
+    /** Like {@link #trusting(String, UnaryOperator)}, with an optional client certificate. */
+    public static SSLContext trusting(
+            @Nullable SingleCertificateKeyManager identity,
+            String authorities,
+            UnaryOperator<X509ExtendedTrustManager> server) {
+        return TlsContexts.client(
+                identity,
+                server.apply(
+                        TlsContexts.trustManager(
+                                authorities.isBlank() ? null : certificates(authorities))));
+    }
 
     public static List<X509Certificate> certificates(Path file) {
         try {

@@ -10,8 +10,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.webhook.WebhookUrls;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
-import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,7 @@ record WebhookKubeconfig(
         return new WebhookKubeconfig(
                 files,
                 WebhookUrls.clean(URI.create(server)),
-                TlsContexts.trusting(
+                PemFiles.trusting(
                         identity(user, files),
                         pem(cluster, "certificate-authority", files),
                         UnaryOperator.identity()),
@@ -139,7 +139,7 @@ record WebhookKubeconfig(
         require(
                 certificate.isEmpty() == key.isEmpty(),
                 "users[].user: client-certificate and client-key must be set together");
-        return certificate.isEmpty() ? null : SingleCertificateKeyManager.of(certificate, key);
+        return certificate.isEmpty() ? null : PemFiles.identity(certificate, key);
     }
 
     /**

@@ -4,6 +4,8 @@ import dev.kaptan.service.Cleanups;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** A part of a cluster that starts, becomes ready and stops on its own. It can be started again. */
 public interface Component {
@@ -17,15 +19,17 @@ public interface Component {
      *
      * @param stop receives the actions that stop the component; they also run if the start fails
      */
-    void start(Cleanups stop) throws IOException, InterruptedException;
+    Status start(Cleanups stop) throws IOException, InterruptedException;
 
-    /** Returns whether the started component does its work. */
-    default boolean isReady() {
-        return true;
-    }
+    /**
+     * The current state of a started component.
+     *
+     * @param ready whether it does its work
+     * @param busy the names of its parts that have work to do now
+     */
+    record Status(BooleanSupplier ready, Supplier<List<String>> busy) {
 
-    /** Returns the names of the started component's parts that have work to do now. */
-    default List<String> busy() {
-        return List.of();
+        /** Of a component that is ready once it has started, and reports no work. */
+        public static final Status READY = new Status(() -> true, List::of);
     }
 }

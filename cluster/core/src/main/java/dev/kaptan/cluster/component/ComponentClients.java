@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Connects components to the API server, and holds the informer caches that they share (ADR 67). As
@@ -44,6 +45,18 @@ public final class ComponentClients implements Component {
         /** Creates a set of informers on the shared caches. The caller closes it. */
         public SharedInformers newInformers() {
             return caches.informers(client, events.skips());
+        }
+
+        /** Returns the status of a component that is ready once its informers have listed. */
+        Status status(String name, SharedInformers informers, BooleanSupplier idle) {
+            return new Status(
+                    informers::isPastListing,
+                    () -> {
+                        if (!informers.isPastListing()) {
+                            return List.of("informers");
+                        }
+                        return idle.getAsBoolean() ? busy() : List.of(name);
+                    });
         }
 
         /** Returns the work queues that have work, and the event recorder if it has. */
@@ -88,12 +101,12 @@ public final class ComponentClients implements Component {
     }
 
     @Override
-    public void start(Cleanups stop) {
+    public Status start(Cleanups stop) {
         stop.add(opened);
+        return new Status(() -> true, this::busy);
     }
 
-    @Override
-    public List<String> busy() {
+    private List<String> busy() {
         var current = caches;
         return current == null || current.isIdle() ? List.of() : List.of("informers");
     }

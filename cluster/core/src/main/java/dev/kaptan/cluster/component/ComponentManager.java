@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,8 +18,10 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ComponentManager implements AutoCloseable {
 
+    private record Running(Component.Status status, Cleanups stop) {}
+
     private final List<Component> components;
-    private final Map<Component, Cleanups> running = new ConcurrentHashMap<>();
+    private final Map<Component, Running> running = new ConcurrentHashMap<>();
     private final Set<Component> ready = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lifecycle = new ReentrantLock();
     private boolean closed;
@@ -68,8 +71,7 @@ public final class ComponentManager implements AutoCloseable {
                 .start(() -> {
                     var stop = new Cleanups();
                     try {
-                        component.start(stop);
-                        running.put(component, stop);
+                        running.put(component, new Running(component.start(stop), stop));
                         started.complete(null);
                     } catch (IOException
                             | InterruptedException
@@ -103,10 +105,10 @@ public final class ComponentManager implements AutoCloseable {
         lifecycle.lock();
         try (var stops = new Cleanups()) {
             for (var component : select(names)) {
-                var stop = running.remove(component);
+                var started = running.remove(component);
                 ready.remove(component);
-                if (stop != null) {
-                    stops.add(stop);
+                if (started != null) {
+                    stops.add(started.stop());
                 }
             }
         } finally {
@@ -126,16 +128,23 @@ public final class ComponentManager implements AutoCloseable {
         return components.stream().filter(each -> names.contains(each.name())).toList();
     }
 
-    /** Returns the components that have started and not stopped, in the order of their start. */
-    public List<Component> running() {
-        return components.stream().filter(running::containsKey).toList();
+    /** Returns the parts of the running components that have work to do now. */
+    public List<String> busy() {
+        return components.stream()
+                .map(running::get)
+                .filter(Objects::nonNull)
+                .flatMap(each -> each.status().busy().get().stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the components that are not running or have not become ready since their start. */
     public List<String> unready() {
-        running().stream()
-                .filter(each -> !ready.contains(each) && each.isReady())
-                .forEach(ready::add);
+        running.forEach((component, started) -> {
+            if (!ready.contains(component) && started.status().ready().getAsBoolean()) {
+                ready.add(component);
+            }
+        });
         return components.stream()
                 .filter(each -> !ready.contains(each) || !running.containsKey(each))
                 .map(Component::name)

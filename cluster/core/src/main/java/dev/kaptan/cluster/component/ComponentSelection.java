@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
  * @param only the components and controllers that run; null for all. {@code controller-manager}
  *     stands for all controllers
  * @param disabled what does not run, even if {@code only} names it
+ * @param plugins the added plugins, including disabled ones
  */
-public record ComponentSelection(@Nullable Set<String> only, Set<String> disabled) {
+public record ComponentSelection(
+        @Nullable Set<String> only, Set<String> disabled, Plugins plugins) {
 
     private static final List<String> COMPONENTS =
             List.of(
@@ -30,7 +32,13 @@ public record ComponentSelection(@Nullable Set<String> only, Set<String> disable
     /**
      * @throws IllegalArgumentException if a name is not that of a component, controller or plugin
      */
-    public static void requireKnown(Set<String> names, Plugins plugins) {
+    public ComponentSelection {
+        disabled = Set.copyOf(disabled);
+        requireKnown(disabled, plugins);
+        requireKnown(only == null ? Set.of() : only, plugins);
+    }
+
+    private static void requireKnown(Set<String> names, Plugins plugins) {
         for (var name : names) {
             if (!COMPONENTS.contains(name)
                     && !ControllerManager.controllerNames().contains(name)
@@ -58,7 +66,7 @@ public record ComponentSelection(@Nullable Set<String> only, Set<String> disable
     }
 
     /** Returns the plugins that are not disabled. They need not be named in {@link #only}. */
-    public Plugins enabled(Plugins plugins) {
+    public Plugins enabledPlugins() {
         return Plugins.of(
                 plugins.all().stream().filter(each -> !disabled.contains(each.name())).toList());
     }
@@ -71,13 +79,13 @@ public record ComponentSelection(@Nullable Set<String> only, Set<String> disable
     }
 
     /** Returns whether the controller manager has any controller to run. */
-    public boolean needsControllerManager(Plugins plugins) {
+    public boolean needsControllerManager() {
         return !disabled.contains(ControllerManagerComponent.NAME)
                 && (only == null
                         || only.stream()
                                 .anyMatch(name ->
                                         !name.equals(SchedulerComponent.NAME)
                                                 && !name.equals(SimulatedNodesComponent.NAME))
-                        || !enabled(plugins).ofType(ControllerPlugin.class).isEmpty());
+                        || !enabledPlugins().ofType(ControllerPlugin.class).isEmpty());
     }
 }

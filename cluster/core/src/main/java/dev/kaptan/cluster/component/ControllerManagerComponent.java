@@ -1,14 +1,10 @@
 package dev.kaptan.cluster.component;
 
 import dev.kaptan.controller.ControllerManager;
-import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.Cleanups;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
-import java.util.List;
-import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Runs the built-in controllers and those of plugins. */
@@ -16,24 +12,15 @@ public final class ControllerManagerComponent implements Component {
 
     public static final String NAME = "controller-manager";
 
-    private record Running(
-            ControllerManager manager, ComponentClients.Connection connection, boolean elected) {}
-
     private final Backend backend;
     private final ComponentClients clients;
     private final ComponentSelection selection;
-    private final Plugins plugins;
-    private volatile @Nullable Running running;
 
     public ControllerManagerComponent(
-            Backend backend,
-            ComponentClients clients,
-            ComponentSelection selection,
-            Plugins plugins) {
+            Backend backend, ComponentClients clients, ComponentSelection selection) {
         this.backend = backend;
         this.clients = clients;
         this.selection = selection;
-        this.plugins = plugins;
     }
 
     @Override
@@ -42,7 +29,7 @@ public final class ControllerManagerComponent implements Component {
     }
 
     @Override
-    public void start(Cleanups stop) throws IOException {
+    public Status start(Cleanups stop) throws IOException {
         var setup = backend.controllerManager();
         var connection =
                 clients.connect(ControllerManager.IDENTITY, setup.telemetry().meters(), stop);
@@ -51,7 +38,7 @@ public final class ControllerManagerComponent implements Component {
                         new ControllerManager(
                                 setup.settings()
                                         .without(selection.disabledControllers())
-                                        .with(plugins),
+                                        .with(selection.enabledPlugins()),
                                 setup.election(),
                                 connection.client(),
                                 connection::newInformers,
@@ -60,23 +47,15 @@ public final class ControllerManagerComponent implements Component {
                                 backend.clock()));
         manager.start();
         setup.telemetry().publish(manager::unsynced, connection.client(), stop);
-        running = new Running(manager, connection, setup.election() != null);
-    }
-
-    /** A standby is ready, although it runs no controllers. */
-    @Override
-    public boolean isReady() {
-        var current = Objects.requireNonNull(running);
-        return current.manager().isPastListing()
-                || (current.elected() && !current.manager().isLeader());
-    }
-
-    @Override
-    public List<String> busy() {
-        var current = Objects.requireNonNull(running);
-        return isReady()
-                ? current.connection().busy()
-                : Stream.concat(Stream.of("informers"), current.manager().unsynced().stream())
-                        .toList();
+        // A standby is ready, although it runs no controllers.
+        BooleanSupplier ready =
+                () -> manager.isPastListing() || (setup.election() != null && !manager.isLeader());
+        return new Status(
+                ready,
+                () ->
+                        ready.getAsBoolean()
+                                ? connection.busy()
+                                : Stream.concat(Stream.of("informers"), manager.unsynced().stream())
+                                        .toList());
     }
 }

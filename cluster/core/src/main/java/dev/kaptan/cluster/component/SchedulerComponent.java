@@ -1,32 +1,21 @@
 package dev.kaptan.cluster.component;
 
-import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.process.SchedulerProcess;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.service.Cleanups;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
-import java.util.List;
-import java.util.Objects;
 
 /** Runs the scheduler with the built-in plugins and the added ones. */
 public final class SchedulerComponent implements Component {
 
     public static final String NAME = "scheduler";
 
-    private record Running(
-            SchedulerProcess scheduler,
-            SharedInformers informers,
-            ComponentClients.Connection connection) {}
-
     private final Backend backend;
     private final ComponentClients clients;
     private final Plugins plugins;
-    private volatile @Nullable Running running;
 
     public SchedulerComponent(Backend backend, ComponentClients clients, Plugins plugins) {
         this.backend = backend;
@@ -40,7 +29,7 @@ public final class SchedulerComponent implements Component {
     }
 
     @Override
-    public void start(Cleanups stop) throws IOException {
+    public Status start(Cleanups stop) throws IOException {
         var setup = backend.scheduler(plugins);
         var telemetry = setup.telemetry();
         var identity =
@@ -61,20 +50,6 @@ public final class SchedulerComponent implements Component {
                                 backend.clock()));
         scheduler.start();
         telemetry.publish(informers::unsynced, connection.client(), stop);
-        running = new Running(scheduler, informers, connection);
-    }
-
-    @Override
-    public boolean isReady() {
-        return Objects.requireNonNull(running).informers().isPastListing();
-    }
-
-    @Override
-    public List<String> busy() {
-        var current = Objects.requireNonNull(running);
-        if (!isReady()) {
-            return List.of("informers");
-        }
-        return current.scheduler().isIdle() ? current.connection().busy() : List.of(NAME);
+        return connection.status(NAME, informers, scheduler::isIdle);
     }
 }

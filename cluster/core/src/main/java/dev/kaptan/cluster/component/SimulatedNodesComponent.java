@@ -3,7 +3,6 @@ package dev.kaptan.cluster.component;
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.agent.simulated.SimulationContext;
-import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.service.Cleanups;
 
@@ -22,16 +21,11 @@ public final class SimulatedNodesComponent implements Component {
 
     private static final ComponentIdentity IDENTITY = new ComponentIdentity(NAME, NAME, "");
 
-    private record Running(
-            SimulatedNodes nodes,
-            SharedInformers informers,
-            ComponentClients.Connection connection) {}
-
     private final ComponentClients clients;
     private final Clock clock;
     private final List<String> names;
     private final @Nullable PodScript script;
-    private volatile @Nullable Running running;
+    private volatile @Nullable SimulatedNodes running;
 
     /**
      * @param script what the containers do; null leaves the Pods that are bound to the Nodes
@@ -51,7 +45,7 @@ public final class SimulatedNodesComponent implements Component {
     }
 
     @Override
-    public void start(Cleanups stop) {
+    public Status start(Cleanups stop) {
         var connection = clients.connect(IDENTITY, Telemetry.none().meters(), stop);
         var informers = connection.newInformers();
         var context =
@@ -68,26 +62,12 @@ public final class SimulatedNodesComponent implements Component {
             nodes.runPods();
         }
         informers.start();
-        running = new Running(nodes, informers, connection);
+        running = nodes;
+        return connection.status(NAME, informers, nodes::isIdle);
     }
 
     /** Returns the nodes, or null if they have not started. */
     public @Nullable SimulatedNodes nodes() {
-        var current = running;
-        return current == null ? null : current.nodes();
-    }
-
-    @Override
-    public boolean isReady() {
-        return Objects.requireNonNull(running).informers().isPastListing();
-    }
-
-    @Override
-    public List<String> busy() {
-        var current = Objects.requireNonNull(running);
-        if (!isReady()) {
-            return List.of("informers");
-        }
-        return current.nodes().isIdle() ? current.connection().busy() : List.of(NAME);
+        return running;
     }
 }

@@ -12,23 +12,17 @@ import dev.kaptan.cluster.pki.Kubeconfig;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.cluster.pki.X509Certificates;
 import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.service.tls.SingleCertificateKeyManager;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
+import java.security.KeyPair;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
-
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /** A loopback port with a CA of its own, which lives as long as the cluster. */
 final class HttpsEndpoint implements AutoCloseable {
@@ -55,32 +49,22 @@ final class HttpsEndpoint implements AutoCloseable {
                         CertificateProfile.server(
                                 "kube-apiserver", List.of("localhost"), List.of(LOOPBACK)),
                         now);
-        try {
-            // JKS stores a key without the slow key derivation of PKCS12.
-            var store = KeyStore.getInstance("JKS");
-            store.load(null, null);
-            store.setKeyEntry(
-                    "server",
-                    serving.key(),
-                    new char[0],
-                    new Certificate[] {serving.certificate()});
-            var identity = KeyManagerFactory.getInstance("SunX509");
-            identity.init(store, new char[0]);
-            store.deleteEntry("server");
-            store.setCertificateEntry("ca", authority.certificate());
-            var trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(store);
-            var tls = SSLContext.getInstance("TLS");
-            tls.init(identity.getKeyManagers(), trust.getTrustManagers(), null);
-            var clients =
-                    new ClientCertificateVerifier(
-                            (X509ExtendedTrustManager) trust.getTrustManagers()[0],
-                            Clock.systemUTC());
-            listener = HttpListener.https(new ListenAddress(LOOPBACK, port), tls);
-            listener.start(handler.apply(clients));
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this JDK cannot set up TLS", e);
-        }
+        var identity =
+                new SingleCertificateKeyManager(List.of(serving.certificate()), serving.key());
+        var trusted = List.of(authority.certificate());
+        listener =
+                HttpListener.https(
+                        new ListenAddress(LOOPBACK, port),
+                        TlsContexts.server(() -> identity, () -> trusted));
+        listener.start(
+                handler.apply(
+                        new ClientCertificateVerifier(
+                                TlsContexts.trustManager(trusted), Clock.systemUTC())));
+    }
+
+    /** An RSA key takes up to a second, so the clusters of a JVM each certify the same one. */
+    private static final class AdministratorKey {
+        static final KeyPair PAIR = CertificateAuthority.newKeyPair(CertificateProfile.KeyType.RSA);
     }
 
     /** Returns a kubeconfig with a client certificate of the administrator. */
@@ -89,7 +73,9 @@ final class HttpsEndpoint implements AutoCloseable {
             var user = InMemoryApiServer.ADMINISTRATOR.name();
             var client =
                     authority.issue(
-                            CertificateProfile.client(user, User.MASTERS_GROUP), Instant.now());
+                            CertificateProfile.client(user, User.MASTERS_GROUP),
+                            AdministratorKey.PAIR,
+                            Instant.now());
             kubeconfig =
                     new Kubeconfig(
                                     "kaptan",

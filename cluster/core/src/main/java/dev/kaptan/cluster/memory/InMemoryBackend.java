@@ -46,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
@@ -120,13 +121,14 @@ public final class InMemoryBackend implements Backend {
                     }
 
                     @Override
-                    public void start(Cleanups stop) {
+                    public Status start(Cleanups stop) {
                         if (server.isDone()) {
                             server = new CompletableFuture<>();
                         }
                         try {
                             var started = startServer(plugins, stop);
                             server.complete(started);
+                            return Status.READY;
                         } catch (RuntimeException | Error e) {
                             server.completeExceptionally(e);
                             throw e;
@@ -193,6 +195,7 @@ public final class InMemoryBackend implements Backend {
                         decorator.serve(
                                 request,
                                 () -> SimulatedKubeletApi.respondTo(next.get(), request.method()));
+        var current = new AtomicReference<@Nullable ServerEntry>();
         return exchange -> {
             InMemoryApiServer api;
             try {
@@ -201,9 +204,20 @@ public final class InMemoryBackend implements Backend {
                 StatusWriter.write(stopped, exchange);
                 return;
             }
-            entry.apply(api).decoratedBy(simulating).forwardingTo(kubelets).handle(exchange);
+            var known = current.get();
+            if (known == null || known.server() != api) {
+                known =
+                        new ServerEntry(
+                                api,
+                                entry.apply(api).decoratedBy(simulating).forwardingTo(kubelets));
+                current.set(known);
+            }
+            known.entry().handle(exchange);
         };
     }
+
+    /** A client's entry to the chain, which is replaced when the API server restarts. */
+    private record ServerEntry(InMemoryApiServer server, RequestHandler entry) {}
 
     /** Opens an in-process client. It needs no closing once the cluster is closed. */
     public KubernetesClient openClient(String userAgent, RequestHandler handler) {

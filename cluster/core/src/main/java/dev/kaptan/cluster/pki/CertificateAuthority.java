@@ -24,7 +24,11 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
     public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {}
 
     public IssuedCertificate issue(CertificateProfile profile, Instant now) {
-        var pair = newKeyPair(profile.keyType());
+        return issue(profile, newKeyPair(profile.keyType()), now);
+    }
+
+    /** Certifies an existing key pair. */
+    public IssuedCertificate issue(CertificateProfile profile, KeyPair pair, Instant now) {
         return new IssuedCertificate(
                 X509Certificates.signedBy(this, profile, pair, now), pair.getPrivate());
     }

@@ -30,9 +30,10 @@ class ComponentManagerTest {
             }
 
             @Override
-            public void start(Cleanups stop) throws IOException, InterruptedException {
+            public Status start(Cleanups stop) throws IOException, InterruptedException {
                 stop.add(() -> stopped.add(name));
                 start.run();
+                return Status.READY;
             }
         };
     }

@@ -50,7 +50,7 @@ final class NodeAgentComponent implements Component {
     }
 
     @Override
-    public void start(Cleanups stop) throws IOException {
+    public Status start(Cleanups stop) throws IOException {
         var settings = shared.settings().agent(index, index == 0 && shared.host() != null);
         var metrics = stop.own(new ServiceMetrics());
         var connection = shared.clients().connect(settings.identity(), metrics.meters(), stop);
@@ -74,6 +74,7 @@ final class NodeAgentComponent implements Component {
                         context, new StatusServlet(informers::unsynced, metrics::scrape), stop);
         shared.gateway().endpoints().addNode(node, started.endpoint());
         agent = started;
+        return Status.READY;
     }
 
     /** Returns the agent, or null if it has not started. */

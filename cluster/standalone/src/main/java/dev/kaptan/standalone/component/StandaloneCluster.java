@@ -82,8 +82,8 @@ public final class StandaloneCluster implements Backend {
         var builder =
                 KaptanCluster.builder()
                         .backend(this)
-                        .plugins(options.features().plugins().all())
-                        .disable(options.features().disabled());
+                        .plugins(options.features().components().plugins().all())
+                        .disable(options.features().components().disabled());
         if (NodeContainerEnvironment.publishingEngine() != null) {
             builder.disable(BuiltInComponent.SERVICELB.key()); // the port publisher takes its place
         }
@@ -123,13 +123,14 @@ public final class StandaloneCluster implements Backend {
         }
 
         @Override
-        public void start(Cleanups stop) {
+        public Status start(Cleanups stop) {
             stop.add(
                     GatewayApplication.start(
                             settings.gateway(),
                             plugins,
                             gateway,
                             store == null ? null : store.localStore()));
+            return Status.READY;
         }
     }
 

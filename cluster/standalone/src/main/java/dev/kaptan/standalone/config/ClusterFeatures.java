@@ -14,20 +14,13 @@ import java.util.stream.Stream;
  * What a standalone cluster serves and runs.
  *
  * @param release the Kubernetes release whose API is served
- * @param disabled the names of the components, controllers and plugins that are turned off
  */
-public record ClusterFeatures(KubernetesRelease release, Set<String> disabled, Plugins plugins) {
+public record ClusterFeatures(KubernetesRelease release, ComponentSelection components) {
 
     public static final ClusterFeatures DEFAULT =
-            new ClusterFeatures(KubernetesRelease.DEFAULT, Set.of(), Plugins.NONE);
-
-    /**
-     * @throws IllegalArgumentException if a disabled name is unknown
-     */
-    public ClusterFeatures {
-        disabled = Set.copyOf(disabled);
-        ComponentSelection.requireKnown(disabled, plugins);
-    }
+            new ClusterFeatures(
+                    KubernetesRelease.DEFAULT,
+                    new ComponentSelection(null, Set.of(), Plugins.NONE));
 
     /**
      * Reads the saved options, and loads the plugins.
@@ -39,16 +32,13 @@ public record ClusterFeatures(KubernetesRelease release, Set<String> disabled, P
         var plugins = config.path(ClusterSetting.PLUGINS);
         return new ClusterFeatures(
                 config.release(),
-                disabled == null
-                        ? Set.of()
-                        : Stream.of(disabled.split(","))
-                                .map(String::strip)
-                                .collect(Collectors.toSet()),
-                plugins == null ? Plugins.NONE : PluginDirectory.load(plugins));
-    }
-
-    /** Returns whether a component or a controller runs. */
-    public boolean runs(String name) {
-        return new ComponentSelection(null, disabled).runs(name);
+                new ComponentSelection(
+                        null,
+                        disabled == null
+                                ? Set.of()
+                                : Stream.of(disabled.split(","))
+                                        .map(String::strip)
+                                        .collect(Collectors.toSet()),
+                        plugins == null ? Plugins.NONE : PluginDirectory.load(plugins)));
     }
 }

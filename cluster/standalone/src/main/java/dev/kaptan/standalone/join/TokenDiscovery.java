@@ -4,7 +4,7 @@ import dev.kaptan.service.RootCause;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.tls.CaBundleSslContexts;
-import dev.kaptan.service.tls.InsecureTrustManager;
+import dev.kaptan.service.tls.TlsContexts;
 
 import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -42,7 +42,7 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
      * @throws JoinException if the server does not respond or fails verification
      */
     public String certificateAuthority() throws InterruptedException {
-        var data = read(InsecureTrustManager.context());
+        var data = read(TlsContexts.insecure());
         var kubeconfig = data.get("kubeconfig");
         var signature = data.get(BootstrapToken.SIGNATURE_PREFIX + token.id());
         if (kubeconfig == null || signature == null) {

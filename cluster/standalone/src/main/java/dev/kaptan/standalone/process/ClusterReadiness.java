@@ -133,7 +133,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             Consumer<String> progress)
             throws InterruptedException {
         var names =
-                options.features().runs(SimulatedNodesComponent.NAME)
+                options.features().components().runs(SimulatedNodesComponent.NAME)
                         ? options.nodeNames()
                         : List.<String>of();
         var begin = System.nanoTime();
@@ -191,6 +191,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         try {
             return client.raw(ApiClientFactory.READYZ_PATH) == null
                             || (options.features()
+                                            .components()
                                             .runs(ControllerManager.SERVICE_ACCOUNT_CONTROLLER)
                                     && !hasDefaultServiceAccount(client))
                     ? Optional.empty()

@@ -77,7 +77,7 @@ public final class StoreComponent implements Component {
     }
 
     @Override
-    public void start(Cleanups stop) throws IOException {
+    public Status start(Cleanups stop) throws IOException {
         var plane = pendingJoin();
         if (plane != null) {
             join(plane, stop);
@@ -91,6 +91,7 @@ public final class StoreComponent implements Component {
                                     options.storeMembers().stream().map(this::component).toList()));
             members.start(members.names());
         }
+        return Status.READY;
     }
 
     private Component component(StoreMember member) {
@@ -101,11 +102,12 @@ public final class StoreComponent implements Component {
             }
 
             @Override
-            public void start(Cleanups stop) {
+            public Status start(Cleanups stop) {
                 var node =
                         startMember(
                                 () -> settings.state(member, options.storeMembers(), false), stop);
                 NoSpaceAlarmDisarmer.disarmIfBelowQuota(node);
+                return Status.READY;
             }
         };
     }

@@ -1,4 +1,4 @@
-/** Client-side verification of TLS server certificates. This package reads no files. */
+/** TLS contexts, and the verification of server certificates. This package reads no files. */
 @NullMarked
 package dev.kaptan.service.tls;
 

@@ -1,14 +1,14 @@
-package dev.kaptan.gateway.tls;
+package dev.kaptan.service.tls;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.Socket;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 
 import javax.net.ssl.SSLEngine;
@@ -29,33 +29,13 @@ public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     private final X509Certificate[] chain;
     private final PrivateKey key;
 
-    private SingleCertificateKeyManager(X509Certificate[] chain, PrivateKey key) {
-        this.chain = chain;
+    public SingleCertificateKeyManager(List<X509Certificate> chain, PrivateKey key) {
+        this.chain = chain.toArray(X509Certificate[]::new);
         this.key = key;
     }
 
-    public static SingleCertificateKeyManager load(Path certificate, Path key) {
-        return new SingleCertificateKeyManager(
-                PemFiles.certificates(certificate).toArray(X509Certificate[]::new),
-                PemFiles.privateKey(key));
-    }
-
-    /**
-     * Like {@link #load}, but verifies that the key matches the certificate, because a rotation may
-     * have replaced only one of the files so far.
-     *
-     * @throws IllegalArgumentException if they do not match
-     */
-    public static SingleCertificateKeyManager loadPair(Path certificate, Path key) {
-        SingleCertificateKeyManager identity = load(certificate, key);
-        if (!identity.keyMatchesCertificate()) {
-            throw new IllegalArgumentException(
-                    "the key in " + key + " does not match the certificate in " + certificate);
-        }
-        return identity;
-    }
-
-    private boolean keyMatchesCertificate() {
+    /** Returns whether the key is that of the first certificate, or of an unknown algorithm. */
+    public boolean keyMatchesCertificate() {
         String algorithm = SIGNATURES.get(key.getAlgorithm());
         if (algorithm == null) {
             return true;
@@ -69,13 +49,6 @@ public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
         } catch (GeneralSecurityException e) {
             return false;
         }
-    }
-
-    /** Creates a key manager from PEM text. */
-    public static SingleCertificateKeyManager of(String certificates, String key) {
-        return new SingleCertificateKeyManager(
-                PemFiles.certificates(certificates).toArray(X509Certificate[]::new),
-                PemFiles.privateKey(key));
     }
 
     boolean hasKeyOf(String type) {

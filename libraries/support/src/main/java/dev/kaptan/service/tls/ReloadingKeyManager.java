@@ -1,4 +1,4 @@
-package dev.kaptan.gateway.tls;
+package dev.kaptan.service.tls;
 
 import org.jspecify.annotations.Nullable;
 
