@@ -47,6 +47,27 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <!-- The gateway fixture; absent when tests are skipped. -->
+    <profile>
+      <id>with-tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-api-gateway</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <plugin>

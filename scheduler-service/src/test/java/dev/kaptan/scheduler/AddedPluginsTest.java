@@ -2,6 +2,7 @@ package dev.kaptan.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.admission.Reservation;
 import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.plugin.scheduler.BindPlugin;
 import dev.kaptan.plugin.scheduler.FilterPlugin;
@@ -40,6 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -61,6 +63,7 @@ class AddedPluginsTest {
             """;
 
     private static final Semaphore BLOCKED = new Semaphore(0);
+    private static final CompletableFuture<Void> LATE = new CompletableFuture<>();
     private static final Set<String> UNRESERVED = ConcurrentHashMap.newKeySet();
     private static final TestApiServer SERVER = new TestApiServer();
     private static final KubernetesClient CLIENT = SERVER.client;
@@ -117,6 +120,9 @@ class AddedPluginsTest {
         @Override
         public Reservation reserve(PodInfo pod, String nodeName) {
             misbehave("reserve", pod);
+            if (pod.name().equals("late")) {
+                LATE.join();
+            }
             return new Reservation() {
                 @Override
                 public void preBind() {
@@ -270,6 +276,16 @@ class AddedPluginsTest {
         assertFails(phase + "-block", "plugin \"Scripted\" failed: timed out after 400 ms");
         create("after-" + phase, "default-scheduler");
         assertThat(awaitNode("after-" + phase)).isEqualTo("c");
+    }
+
+    @Test
+    void aReservationThatArrivesAfterItsTimeoutIsReleased() {
+        assertFails("late", "plugin \"Scripted\" failed: timed out after 400 ms");
+        assertThat(UNRESERVED).doesNotContain("late");
+
+        LATE.complete(null);
+
+        Polling.await("the release").until(() -> UNRESERVED.contains("late"));
     }
 
     @Test

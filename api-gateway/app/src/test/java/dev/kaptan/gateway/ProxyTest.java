@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedInputStream;
@@ -27,6 +28,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -138,6 +140,21 @@ class ProxyTest {
         assertThat(response.headers().firstValue("X-Hop")).isEmpty();
     }
 
+    /** HTTP/2 has {@code :authority} in place of the header. */
+    @ParameterizedTest
+    @EnumSource
+    void forwardsTheHostThatTheClientAskedFor(HttpClient.Version version) throws Exception {
+        serve("/host", (in, out) -> write(out, "HTTP/1.1 204 No Content\r\n\r\n"));
+
+        var request = gateway.request(PROXY + "/host").version(version).build();
+
+        assertThat(gateway.admin().send(request, BodyHandlers.discarding()).version())
+                .isEqualTo(version);
+        assertThat(head())
+                .containsOnlyOnce("Host:")
+                .contains("\r\nHost: 127.0.0.1:" + gateway.port() + "\r\n");
+    }
+
     @Test
     void streamsLargeBodiesBothWays() throws Exception {
         var sent = new byte[5 << 20];
@@ -168,9 +185,7 @@ class ProxyTest {
                 });
         var body = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream("ab".getBytes()));
         var request =
-                gateway.request(PROXY + "/chunks")
-                        .version(java.net.http.HttpClient.Version.HTTP_1_1)
-                        .PUT(body);
+                gateway.request(PROXY + "/chunks").version(HttpClient.Version.HTTP_1_1).PUT(body);
         var response = gateway.admin().send(request.build(), BodyHandlers.ofString());
         assertThat(response.statusCode()).isEqualTo(204);
         assertThat(head()).contains("Transfer-Encoding: chunked");

@@ -44,9 +44,9 @@ final class ShopNamespaceFixture {
     /** Appended to the value of the {@code app} label, inside its quotes. */
     private static final String HASH = "\", \"pod-template-hash\": \"7c9d8b6f4";
 
-    private final WebUiTestCluster cluster;
+    private final WebUiDriver cluster;
 
-    ShopNamespaceFixture(WebUiTestCluster cluster) {
+    ShopNamespaceFixture(WebUiDriver cluster) {
         this.cluster = cluster;
     }
 

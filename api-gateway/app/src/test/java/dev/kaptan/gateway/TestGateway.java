@@ -31,14 +31,17 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /** Runs a gateway for tests on a free port over TLS, with an engine that the test chooses. */
-final class TestGateway implements AutoCloseable {
+public final class TestGateway implements AutoCloseable {
+
+    /** The bearer token of {@code kubernetes-admin}. */
+    public static final String ADMIN_TOKEN = "administrator";
 
     final TestPki pki;
     private final ConfigurableApplicationContext context;
     private final int port;
     private final SSLContext untrustedTls;
 
-    static TestGateway start(
+    public static TestGateway start(
             Path folder,
             Function<dev.kaptan.api.engine.ApiServerConfig, ApiServer> engine,
             String... more)
@@ -90,7 +93,9 @@ final class TestGateway implements AutoCloseable {
         var tokens =
                 Files.writeString(
                         folder.resolve("tokens.csv"),
-                        "secret-1,bob,uid-7,\"dev,ops\"\nroot-token,root,,\"system:masters\"\n");
+                        "secret-1,bob,uid-7,\"dev,ops\"\nroot-token,root,,\"system:masters\"\n"
+                                + ADMIN_TOKEN
+                                + ",kubernetes-admin,,system:masters\n");
         var args =
                 new ArrayList<>(
                         List.of(
@@ -125,7 +130,7 @@ final class TestGateway implements AutoCloseable {
         return URI.create("https://127.0.0.1:" + port + path);
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
@@ -192,17 +197,10 @@ final class TestGateway implements AutoCloseable {
 
     /** Returns a client without a certificate. */
     HttpClient withoutCertificate() {
-        try {
-            var tls = SSLContext.getInstance("TLS");
-            var authorities = dev.kaptan.gateway.tls.PemFiles.certificates(pki.authorityFile());
-            tls.init(
-                    null,
-                    new javax.net.ssl.TrustManager[] {TlsContexts.trustManager(authorities)},
-                    null);
-            return client(tls);
-        } catch (java.security.GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        return client(
+                TlsContexts.client(
+                        null,
+                        TlsContexts.trustManager(PemFiles.certificates(pki.authorityFile()))));
     }
 
     private static HttpClient client(SSLContext tls) {

@@ -30,7 +30,7 @@ class WebUiActionsTest {
 
     @TempDir static Path folder;
     private static FakeKubelet agent;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
@@ -38,7 +38,7 @@ class WebUiActionsTest {
         var client = agents.client("CN=kube-apiserver-kubelet-client");
         agent = new FakeKubelet(agents, "node-1", WebUiActionsTest::log);
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder,
                         "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
                         "--kaptan.gateway.kubelet.certificate=" + client.certificate(),

@@ -19,12 +19,12 @@ class WebUiBulkChangesTest {
     private static final String BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
 
     @TempDir static Path folder;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws IOException {
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
     }
 

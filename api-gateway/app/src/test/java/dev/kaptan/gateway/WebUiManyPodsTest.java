@@ -80,12 +80,12 @@ class WebUiManyPodsTest {
             """;
 
     @TempDir static Path folder;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
         for (int i = 1; i < PODS; i++) {
             createPod("pod-" + i, "Running", "\"ready\": true, \"state\": {\"running\": {}}");

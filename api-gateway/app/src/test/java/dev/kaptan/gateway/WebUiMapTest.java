@@ -25,12 +25,12 @@ class WebUiMapTest {
     private static final Path DOCS = Path.of("../../docs/images");
 
     @TempDir static Path folder;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
         new ShopNamespaceFixture(cluster)
                 .create(shouldRewriteScreenshots() ? "configmap \\\"mail\\\" not found" : MARKUP);

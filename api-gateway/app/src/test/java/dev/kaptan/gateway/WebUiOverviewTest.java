@@ -28,14 +28,14 @@ class WebUiOverviewTest {
     @TempDir static Path folder;
     private static final List<FakeKubelet> kubelets = new ArrayList<>();
     private static TestPki pki;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
         pki = TestPki.in(Files.createDirectory(folder.resolve("kubelet")), "kubelet-ca");
         var client = pki.client("CN=kube-apiserver-kubelet-client");
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder,
                         "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
                         "--kaptan.gateway.kubelet.certificate=" + client.certificate(),

@@ -26,7 +26,7 @@ class WebUiTerminalTest {
     @TempDir static Path folder;
     private static final FakeShell shell = new FakeShell();
     private static FakeKubelet agent;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
@@ -34,7 +34,7 @@ class WebUiTerminalTest {
         var client = agents.client("CN=kube-apiserver-kubelet-client");
         agent = new FakeKubelet(agents, "node-1", shell);
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder,
                         "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
                         "--kaptan.gateway.kubelet.certificate=" + client.certificate(),

@@ -29,14 +29,14 @@ class WebUiTest {
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";
 
     @TempDir static Path folder;
-    private static WebUiTestCluster cluster;
+    private static WebUiDriver cluster;
     private static TestGateway gateway;
     private static HttpClient anonymous;
 
     @BeforeAll
     static void start() throws IOException {
         cluster =
-                new WebUiTestCluster(
+                new WebUiDriver(
                         folder, "--kaptan.gateway.disabled-admission-plugins=ServiceAccount");
         gateway = cluster.gateway;
         anonymous = cluster.anonymous;
@@ -81,7 +81,7 @@ class WebUiTest {
     @Test
     void aLoginCodeRequiresAClientCertificateAndPermission() throws Exception {
         var token =
-                WebUiTestCluster.secret(
+                WebUiDriver.secret(
                         "token", cluster.post(anonymous, "/ui/session", cluster.newCode()));
         var withToken = cluster.post(anonymous, "/ui/codes", token);
         assertThat(withToken.statusCode()).isEqualTo(400);
@@ -105,7 +105,7 @@ class WebUiTest {
         var begun = cluster.post(anonymous, "/ui/session", code);
         assertThat(begun.headers().firstValue("Cache-Control")).hasValue("no-store");
         assertThat(cluster.post(anonymous, "/ui/session", code).statusCode()).isEqualTo(410);
-        var bearer = "Bearer " + WebUiTestCluster.secret("token", begun);
+        var bearer = "Bearer " + WebUiDriver.secret("token", begun);
         assertThat(namespaces(bearer)).isEqualTo(200);
         endSession(bearer);
         assertThat(namespaces(bearer)).isEqualTo(401);

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.standalone.container.NodeImageBuilder;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
-import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.install.Installation;
 
 import picocli.CommandLine.Command;
@@ -26,7 +26,7 @@ final class BuildImageCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         var address =
                 Objects.requireNonNullElse(
-                        DockerEndpointFinder.current().find(), NodeEngine.Docker.DEFAULT_HOST);
+                        DockerEndpointFinder.current().find(), DockerSettings.DEFAULT_HOST);
         try (var engine = new OuterEngine(address)) {
             new NodeImageBuilder(engine, Installation.current(), System.out::println).build();
         }

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.lifecycle.CtrCommandLineBuilder;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import picocli.CommandLine.Command;
@@ -32,7 +32,6 @@ final class LoadImageCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
-        var ctr = new CtrCommandLineBuilder(cluster.layout());
         if (ImageCommand.runningEngine(cluster) instanceof NodeEngine.Docker) {
             throw new IllegalArgumentException(
                     "the Pods of this cluster use the images of your Docker engine: add images with"
@@ -43,6 +42,11 @@ final class LoadImageCommand implements Callable<Integer> {
                     "cannot read " + archive + ": create an archive with docker save");
         }
         return ExternalPrograms.runInteractively(
-                new ProcessBuilder(ctr.command("images", "import", archive.toString())));
+                new ProcessBuilder(
+                        EmbeddedEngine.ctrCommand(
+                                cluster.layout().engine(),
+                                "images",
+                                "import",
+                                archive.toString())));
     }
 }

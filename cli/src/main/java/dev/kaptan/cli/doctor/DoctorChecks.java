@@ -1,12 +1,12 @@
 package dev.kaptan.cli.doctor;
 
+import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
-import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
@@ -25,7 +25,7 @@ import java.util.Map;
 public record DoctorChecks(
         ClusterHandle cluster, DoctorReportPrinter diagnosis, Map<String, String> environment) {
 
-    private static final Path DOCKER_SOCKET = NodeEngine.Docker.DEFAULT_SOCKET;
+    private static final Path DOCKER_SOCKET = Path.of(DockerSettings.DEFAULT_SOCKET);
     private static final long MIN_FREE_BYTES = 1L << 30;
     private static final int EVICTION_PERCENT = 90;
 

@@ -98,12 +98,26 @@ public final class InProcessCluster implements TestCluster {
             Map<String, Object> properties,
             ScriptedComponents.Startup startup)
             throws Exception {
+        var cluster = assemble(directory, script, properties);
+        startup.run(cluster.scripted);
+        TestCluster.await("a node and an account for Pods", cluster::acceptsPods, ready -> ready);
+        return cluster;
+    }
+
+    /** Runs only the store and the API server. */
+    static InProcessCluster apiServer(Path directory) throws IOException {
+        var cluster = assemble(directory, ContainerScript.runningForever(), Map.of());
+        cluster.scripted.startApiServer();
+        return cluster;
+    }
+
+    private static InProcessCluster assemble(
+            Path directory, ContainerScript script, Map<String, Object> properties)
+            throws IOException {
         var options = FreePorts.options(directory, 1, new NodeEngine.Docker("unix:///unused.sock"));
         var cluster = new InProcessCluster(options);
         cluster.scripted = new ScriptedComponents(options, script, properties, cluster.running);
-        startup.run(cluster.scripted);
         cluster.connect();
-        TestCluster.await("a node and an account for Pods", cluster::acceptsPods, ready -> ready);
         return cluster;
     }
 

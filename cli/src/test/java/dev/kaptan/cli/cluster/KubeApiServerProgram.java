@@ -25,7 +25,7 @@ abstract class KubeApiServerProgram extends HandlerChainContract.OverHttp {
     KubernetesClient connect() throws IOException {
         directory = Files.createTempDirectory(Path.of("target"), "contract").toAbsolutePath();
         var options = FreePorts.options(directory, 1, new NodeEngine.Docker("unused"));
-        var pki = TransportContractTest.newPki(options);
+        var pki = ScriptedComponents.newPki(options);
         var command = new ArrayList<>(command(new FreePorts(options.port(), options.statePort())));
         command.addAll(
                 List.of(

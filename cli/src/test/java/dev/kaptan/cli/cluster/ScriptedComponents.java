@@ -60,16 +60,7 @@ public final class ScriptedComponents {
             Cleanups running)
             throws IOException {
         this.running = running;
-        var pki = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
-        pki.ensure(
-                new CertificateSubjects(
-                        options.server(),
-                        options.server(),
-                        List.of(ClusterOptions.LOOPBACK, "localhost"),
-                        ServiceNetwork.DEFAULT.apiIp(),
-                        List.of(
-                                new CertificateSubjects.Node(
-                                        "node-1", List.of(ClusterOptions.LOOPBACK)))));
+        var pki = newPki(options);
         var environment = new StandardEnvironment();
         environment
                 .getPropertySources()
@@ -81,6 +72,21 @@ public final class ScriptedComponents {
         preset = new StandaloneCluster(settings, runtime);
         components = running.own(preset.build());
         client = running.own(ApiClientFactory.client(pki.kubeconfig("kubeconfig")));
+    }
+
+    /** Issues the certificates of a cluster with one node. */
+    static ClusterPki newPki(ClusterOptions options) throws IOException {
+        var pki = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
+        pki.ensure(
+                new CertificateSubjects(
+                        options.server(),
+                        options.server(),
+                        List.of(ClusterOptions.LOOPBACK, "localhost"),
+                        ServiceNetwork.DEFAULT.apiIp(),
+                        List.of(
+                                new CertificateSubjects.Node(
+                                        "node-1", List.of(ClusterOptions.LOOPBACK)))));
+        return pki;
     }
 
     /** Starts the store and the API server, and waits until that is ready. */

@@ -3,23 +3,13 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.client.cache.InformerCaches;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
-import dev.kaptan.gateway.GatewayApplication;
-import dev.kaptan.gateway.inprocess.InProcessGateway;
-import dev.kaptan.plugin.Plugins;
-import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.pki.CertificateSubjects;
-import dev.kaptan.standalone.pki.ClusterPki;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -29,7 +19,6 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.Interceptor;
-import io.micrometer.core.instrument.MeterRegistry;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,15 +28,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.context.ConfigurableApplicationContext;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -62,48 +48,22 @@ class TransportContractTest {
         IN_PROCESS
     }
 
-    private static final InProcessGateway LOCAL = new InProcessGateway();
     private static final String NAMESPACE = "default";
 
     @TempDir static Path directory;
-    private static ClusterPki pki;
-    private static ConfigurableApplicationContext gateway;
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start() throws IOException {
-        var options = FreePorts.options(directory, 1, new NodeEngine.Docker("unused"));
-        pki = newPki(options);
         Files.writeString(
                 new DataDirectoryLayout(directory).auditPolicy(),
                 "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
-        gateway =
-                GatewayApplication.start(
-                        ServiceSettings.of(options, pki).gateway(),
-                        Plugins.NONE,
-                        LOCAL,
-                        _ -> new InMemoryKeyValueStore(Clock.systemUTC()));
-        try (var admin = open(Transport.IN_PROCESS, "kubeconfig")) {
-            TestCluster.await("the API server", () -> admin.raw("/readyz"), "ok"::equals);
-        }
-    }
-
-    static ClusterPki newPki(ClusterOptions options) throws IOException {
-        var created = new ClusterPki(options.dataDirectory(), Clock.systemUTC());
-        created.ensure(
-                new CertificateSubjects(
-                        options.server(),
-                        options.server(),
-                        List.of(ClusterOptions.LOOPBACK),
-                        ServiceNetwork.DEFAULT.apiIp(),
-                        List.of(
-                                new CertificateSubjects.Node(
-                                        "node-1", List.of(ClusterOptions.LOOPBACK)))));
-        return created;
+        cluster = InProcessCluster.apiServer(directory);
     }
 
     @AfterAll
     static void stop() {
-        gateway.close();
+        cluster.close();
     }
 
     @Nested
@@ -146,11 +106,14 @@ class TransportContractTest {
     }
 
     private static KubernetesClient open(Transport transport, String kubeconfig) {
-        return KubernetesClientFactory.open(
-                new Credentials.Kubeconfig(pki.kubeconfig(kubeconfig)),
-                "contract",
-                new Interceptor() {},
-                transport == Transport.IN_PROCESS ? LOCAL : null);
+        var components = cluster.scripted();
+        return transport == Transport.IN_PROCESS
+                ? components.preset.open(kubeconfig, "contract", new Interceptor() {})
+                : KubernetesClientFactory.open(
+                        new Credentials.Kubeconfig(
+                                components.settings.pki().kubeconfig(kubeconfig)),
+                        "contract",
+                        new Interceptor() {});
     }
 
     private static String name(Transport transport, String suffix) {
@@ -309,13 +272,16 @@ class TransportContractTest {
                             .uri(admin.getMasterUrl() + "api/v1/" + resource + "?watch=true")
                             .forStreaming()
                             .build();
-            var meters = gateway.getBean(MeterRegistry.class);
+            var gauge = "apiserver_longrunning_requests\\{.*resource=\"" + resource + "\".*";
             Supplier<Double> open =
                     () ->
-                            meters.get("apiserver.longrunning.requests")
-                                    .tag("resource", resource)
-                                    .gauge()
-                                    .value();
+                            admin.raw("/metrics")
+                                    .lines()
+                                    .filter(line -> line.matches(gauge))
+                                    .mapToDouble(line ->
+                                            Double.parseDouble(
+                                                    line.substring(line.lastIndexOf(' '))))
+                                    .sum();
             try (var _ = http.sendAsync(watch, InputStream.class).get().body()) {
                 assertThat(open.get()).isEqualTo(1);
             }

@@ -4,11 +4,11 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.client.connect.ListPager;
 import dev.kaptan.client.connect.PathSegments;
+import dev.kaptan.client.meta.FailureMessage;
 
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadataList;
-import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -217,15 +217,9 @@ public final class DynamicClient {
     private void check(HttpResponse<String> response) {
         if (!response.isSuccessful()) {
             throw new KubernetesClientException(
-                    response.body(), response.code(), status(response.body()));
-        }
-    }
-
-    private @Nullable Status status(String body) {
-        try {
-            return client.getKubernetesSerialization().unmarshal(body, Status.class);
-        } catch (RuntimeException noStatus) {
-            return null; // a node's proxy, for example, responds with plain text
+                    response.body(),
+                    response.code(),
+                    FailureMessage.status(client, response.body()));
         }
     }
 }

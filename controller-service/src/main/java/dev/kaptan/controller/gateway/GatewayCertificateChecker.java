@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 
 import org.bouncycastle.openssl.PEMParser;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -19,6 +21,8 @@ import java.util.Base64;
 
 /** Validates the TLS Secrets that Gateways reference. The Secret informer starts on first use. */
 final class GatewayCertificateChecker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificateChecker.class);
 
     private static final WatchedResource<Secret> SECRETS =
             WatchedResource.of(Secret.class, "type=kubernetes.io/tls");
@@ -83,6 +87,7 @@ final class GatewayCertificateChecker {
                                         StandardCharsets.US_ASCII)))) {
             return parser.readObject() != null;
         } catch (IOException | RuntimeException e) {
+            LOG.debug("a Secret has malformed PEM data", e);
             return false;
         }
     }

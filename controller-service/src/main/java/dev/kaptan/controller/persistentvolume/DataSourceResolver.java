@@ -60,9 +60,9 @@ final class DataSourceResolver {
         this.nodes = new VolumeNodeResolver(nodes);
     }
 
+    /** The API server copies {@code dataSourceRef} to this field, or drops it if it cannot. */
     static boolean hasDataSource(PersistentVolumeClaim claim) {
-        return claim.getSpec().getDataSource() != null
-                || claim.getSpec().getDataSourceRef() != null;
+        return claim.getSpec().getDataSource() != null;
     }
 
     /**
@@ -74,15 +74,6 @@ final class DataSourceResolver {
     DataSource find(VolumeSyncStep.Provision step) throws InterruptedException {
         var claim = step.claim();
         var source = claim.getSpec().getDataSource();
-        if (source == null) {
-            var elsewhere = claim.getSpec().getDataSourceRef();
-            throw new IllegalStateException(
-                    "%s %s/%s cannot populate a claim in another namespace"
-                            .formatted(
-                                    elsewhere.getKind(),
-                                    elsewhere.getNamespace(),
-                                    elsewhere.getName()));
-        }
         try {
             return switch (Objects.toString(source.getApiGroup(), "") + "/" + source.getKind()) {
                 case "snapshot.storage.k8s.io/VolumeSnapshot" -> snapshot(claim, source.getName());

@@ -1,8 +1,19 @@
 package dev.kaptan.helpers;
 
-/** Formats strings as Go does, for messages that must match upstream's. */
+import java.util.Optional;
+
+/** Formats and parses strings as Go does, where the result must match upstream's. */
 public final class GoStrings {
     private GoStrings() {}
+
+    /** Parses like {@code strconv.ParseBool}; empty if that fails. */
+    public static Optional<Boolean> parseBool(String text) {
+        return switch (text) {
+            case "1", "t", "T", "true", "True", "TRUE" -> Optional.of(true);
+            case "0", "f", "F", "false", "False", "FALSE" -> Optional.of(false);
+            default -> Optional.empty();
+        };
+    }
 
     /** Quotes a string like Go's {@code %q}. */
     public static String quote(String text) {

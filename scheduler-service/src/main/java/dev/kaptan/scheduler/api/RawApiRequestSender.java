@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.api;
 
+import dev.kaptan.client.meta.FailureMessage;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 
@@ -32,8 +34,12 @@ final class RawApiRequestSender {
                         .build();
         var response = await(http.sendAsync(request, String.class));
         if (!response.isSuccessful()) {
+            var status = FailureMessage.status(client, response.body());
             throw new ApiRequestException(
-                    response.code(), StatusMessageExtractor.of(response.body()));
+                    response.code(),
+                    status == null || status.getMessage() == null
+                            ? response.body()
+                            : status.getMessage());
         }
     }
 

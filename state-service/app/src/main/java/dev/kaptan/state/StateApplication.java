@@ -31,12 +31,16 @@ import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfig
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.actuate.endpoint.web.WebMvcHealthEndpointExtensionAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+
+import java.util.List;
 
 /** Starts the state service. Its defaults are in {@code kaptan-state.yml}. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties(StateProperties.class)
-@Import({StateConfiguration.class, UnknownPropertyCheck.class})
+@Import(StateConfiguration.class)
 @ImportAutoConfiguration({
     ConfigurationPropertiesAutoConfiguration.class,
     JettyServletWebServerAutoConfiguration.class,
@@ -60,6 +64,13 @@ import org.springframework.context.annotation.Import;
     SystemMetricsAutoConfiguration.class
 })
 public class StateApplication {
+
+    /** Accepts any property under the storage engine's name, which that engine binds by itself. */
+    @Bean
+    public static UnknownPropertyCheck unknownPropertyCheck(Environment environment) {
+        var engine = environment.getProperty("kaptan.state.engine", StateProperties.RATIS);
+        return new UnknownPropertyCheck(List.of("kaptan.state." + engine));
+    }
 
     /** Runs the service. If startup fails, prints one line and exits with code 1. */
     public static void main(String... args) {

@@ -41,7 +41,7 @@ public final class BenchmarkReport {
                 what,
                 MeasurementSample.of(own, metric).summary(decimals),
                 MeasurementSample.of(others, metric).summary(decimals),
-                MeasurementSample.ofRatios(own, others, metric).summary(2));
+                MeasurementSample.ratio(own, others, metric).summary());
     }
 
     /** Appends another table. */

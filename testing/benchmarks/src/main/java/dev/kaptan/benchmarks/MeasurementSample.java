@@ -1,7 +1,5 @@
 package dev.kaptan.benchmarks;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -11,9 +9,6 @@ import java.util.function.ToDoubleFunction;
 public final class MeasurementSample {
 
     private final double[] sorted;
-
-    /** Replaces the median of a sample of ratios. */
-    private @Nullable Double ratioOfMedians;
 
     private MeasurementSample(double[] values) {
         this.sorted = values.clone();
@@ -33,22 +28,29 @@ public final class MeasurementSample {
     }
 
     /**
-     * Returns the ratios of paired rounds. Its median is the quotient of the two medians, so that a
-     * reader can check it.
+     * How two series of paired rounds compare.
+     *
+     * @param ofMedians the quotient of the two medians, which a reader can check
+     * @param ofPairs the quotient of each pair
      */
-    public static <T> MeasurementSample ofRatios(
-            List<T> own, List<T> others, ToDoubleFunction<T> metric) {
+    public record Ratio(double ofMedians, MeasurementSample ofPairs) {
+
+        /** Returns the quotient, followed by the range of the pairs if there are several. */
+        public String summary() {
+            return ofPairs.withRange(ofMedians, 2);
+        }
+    }
+
+    public static <T> Ratio ratio(List<T> own, List<T> others, ToDoubleFunction<T> metric) {
         var ratios = new double[own.size()];
         Arrays.setAll(
                 ratios,
                 i -> metric.applyAsDouble(own.get(i)) / metric.applyAsDouble(others.get(i)));
-        var sample = of(ratios);
-        sample.ratioOfMedians = of(own, metric).median() / of(others, metric).median();
-        return sample;
+        return new Ratio(of(own, metric).median() / of(others, metric).median(), of(ratios));
     }
 
     public double median() {
-        return ratioOfMedians == null ? quantile(0.5) : ratioOfMedians;
+        return quantile(0.5);
     }
 
     /** Returns the nearest-rank quantile, such as the 99th percentile for a share of 0.99. */
@@ -59,11 +61,15 @@ public final class MeasurementSample {
 
     /** Returns the median, followed by the range in brackets if there are several values. */
     public String summary(int decimals) {
+        return withRange(median(), decimals);
+    }
+
+    private String withRange(double value, int decimals) {
         String format = "%." + decimals + "f";
         return String.format(
                 Locale.ROOT,
                 sorted.length == 1 ? format : format + " [" + format + ".." + format + "]",
-                median(),
+                value,
                 sorted[0],
                 sorted[sorted.length - 1]);
     }

@@ -33,7 +33,7 @@ public final class ApiClient implements AutoCloseable {
     /**
      * @param token a bearer token, or empty if the server needs none
      */
-    ApiClient(String server, String token) {
+    public ApiClient(String server, String token) {
         this.server = server;
         this.token = token;
     }

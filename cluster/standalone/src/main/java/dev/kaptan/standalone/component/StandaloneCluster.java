@@ -163,7 +163,8 @@ public final class StandaloneCluster implements Backend {
         return open("kubeconfig", "kaptan", new Interceptor() {});
     }
 
-    private KubernetesClient open(String kubeconfig, String program, Interceptor requests) {
+    /** Opens an in-process client with a kubeconfig of the cluster's PKI. The caller closes it. */
+    public KubernetesClient open(String kubeconfig, String program, Interceptor requests) {
         return KubernetesClientFactory.open(
                 new Credentials.Kubeconfig(settings.pki().kubeconfig(kubeconfig)),
                 program,

@@ -18,13 +18,13 @@ import dev.kaptan.gateway.GatewayProperties.AuditWebhook;
 import dev.kaptan.gateway.GatewayProperties.AuthenticationTokenWebhook;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.scheduler.boot.SchedulerProperties;
-import dev.kaptan.service.boot.UnknownPropertyCheck;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.state.StateApplication;
 import dev.kaptan.state.StateProperties;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -65,19 +65,20 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
     public static ServiceSettings of(ClusterOptions options, ClusterPki pki) {
         var environment = new StandardEnvironment();
         ConfigurationPropertySources.attach(environment);
-        UnknownPropertyCheck.requireKnown(
-                environment,
-                List.of(
-                        StateProperties.class,
-                        GatewayProperties.class,
-                        ControllerProperties.class,
-                        SchedulerProperties.class,
-                        AgentProperties.class,
-                        EvictionProperties.class,
-                        ShutdownProperties.class,
-                        CsiProperties.class,
-                        CdiProperties.class,
-                        ServiceProxyProperties.class));
+        StateApplication.unknownPropertyCheck(environment)
+                .requireKnown(
+                        environment,
+                        List.of(
+                                StateProperties.class,
+                                GatewayProperties.class,
+                                ControllerProperties.class,
+                                SchedulerProperties.class,
+                                AgentProperties.class,
+                                EvictionProperties.class,
+                                ShutdownProperties.class,
+                                CsiProperties.class,
+                                CdiProperties.class,
+                                ServiceProxyProperties.class));
         return new ServiceSettings(options, pki, environment);
     }
 

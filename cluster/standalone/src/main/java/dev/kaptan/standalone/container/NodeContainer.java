@@ -11,9 +11,9 @@ import com.github.dockerjava.api.model.RestartPolicy;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink;
+import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.Sha256;
-import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 
 import org.jspecify.annotations.Nullable;
 
@@ -101,12 +101,10 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         boolean local =
                 dockerHost.startsWith("unix://") && OuterEngineSelector.isThisHost(engine.host());
         var socket =
-                local
-                        ? dockerHost.substring("unix://".length())
-                        : NodeContainerEnvironment.DOCKER_SOCKET;
+                local ? dockerHost.substring("unix://".length()) : DockerSettings.DEFAULT_SOCKET;
         var mounts = new ArrayList<Mount>();
         mounts.add(new Mount().withType(MountType.VOLUME).withSource(name).withTarget("/data"));
-        mounts.add(bind(socket, NodeContainerEnvironment.DOCKER_SOCKET));
+        mounts.add(bind(socket, DockerSettings.DEFAULT_SOCKET));
         spec.directories().forEach(each -> mounts.add(bind(each.toString(), each.toString())));
         return mounts;
     }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.container;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
@@ -43,7 +44,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
             return null;
         }
         var selected = named ? requested : DockerEndpointFinder.current().find();
-        var address = Objects.requireNonNullElse(selected, NodeEngine.Docker.DEFAULT_HOST);
+        var address = Objects.requireNonNullElse(selected, DockerSettings.DEFAULT_HOST);
         if (!address.matches("unix://.*|tcp://(localhost|127\\.0\\.0\\.1):.*")) {
             if (forced) {
                 throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.engine;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.platform.UserDirectories;
@@ -28,7 +29,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
     /** Returns a finder for this process's environment. */
     public static DockerEndpointFinder current() {
         return new DockerEndpointFinder(
-                System.getenv(), UserDirectories.home(), NodeEngine.Docker.DEFAULT_SOCKET);
+                System.getenv(), UserDirectories.home(), Path.of(DockerSettings.DEFAULT_SOCKET));
     }
 
     /**

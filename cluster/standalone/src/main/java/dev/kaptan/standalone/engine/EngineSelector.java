@@ -5,6 +5,7 @@ import static dev.kaptan.standalone.datadir.ClusterMetadata.SIMULATED;
 
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -75,7 +76,7 @@ public record EngineSelector(
                         dataDirectory,
                         inNodeContainer(requested),
                         dockerHost(dataDirectory),
-                        NodeEngine.Docker.DEFAULT_SOCKET,
+                        Path.of(DockerSettings.DEFAULT_SOCKET),
                         root,
                         podRange)
                 .choose();

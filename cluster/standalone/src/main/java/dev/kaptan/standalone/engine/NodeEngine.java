@@ -62,8 +62,6 @@ public sealed interface NodeEngine {
      */
     record Docker(String host, Ipv4Cidr podRange) implements NodeEngine {
 
-        public static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
-        public static final String DEFAULT_HOST = "unix://" + DEFAULT_SOCKET;
         public static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
         public static final String SHARED_NETWORK = "kaptan";
 
@@ -80,7 +78,7 @@ public sealed interface NodeEngine {
 
         /** Returns whether this is the default socket and no engine is listening on it. */
         public boolean isMissing() {
-            return host.equals(DEFAULT_HOST) && !isLocal();
+            return host.equals(DockerSettings.DEFAULT_HOST) && !isLocal();
         }
 
         /** Returns whether the engine is currently running on this host. */

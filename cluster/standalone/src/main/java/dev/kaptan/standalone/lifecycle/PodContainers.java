@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.lifecycle;
 
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -113,7 +114,7 @@ public record PodContainers(DataDirectoryLayout layout) {
     }
 
     private List<String> ctr(String... arguments) {
-        return new CtrCommandLineBuilder(layout).command(arguments);
+        return EmbeddedEngine.ctrCommand(layout.engine(), arguments);
     }
 
     private List<String> docker(String... arguments) {

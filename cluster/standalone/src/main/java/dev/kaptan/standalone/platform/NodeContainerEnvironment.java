@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.runtime.docker.DockerSettings;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Files;
@@ -8,9 +10,6 @@ import java.util.List;
 
 /** What a process in a container of the node image knows about that container (ADR 75). */
 public final class NodeContainerEnvironment {
-
-    /** The path at which the container gets the socket of the engine that runs it. */
-    public static final String DOCKER_SOCKET = "/var/run/docker.sock";
 
     /** The variable behind {@link #hostCommand}. */
     public static final String HOST_COMMAND = "KAPTAN_HOST_COMMAND";
@@ -29,8 +28,8 @@ public final class NodeContainerEnvironment {
 
     /** Returns the address of the engine that runs the container; null without its socket. */
     public static @Nullable String outerEngine() {
-        return isPresent() && Files.exists(Path.of(DOCKER_SOCKET))
-                ? "unix://" + DOCKER_SOCKET
+        return isPresent() && Files.exists(Path.of(DockerSettings.DEFAULT_SOCKET))
+                ? DockerSettings.DEFAULT_HOST
                 : null;
     }
 

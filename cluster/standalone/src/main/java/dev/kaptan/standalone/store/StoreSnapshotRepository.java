@@ -21,6 +21,9 @@ import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,8 @@ import java.util.UUID;
  * rotation.
  */
 public record StoreSnapshotRepository(Path dataDirectory) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreSnapshotRepository.class);
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9_.]{0,62}";
     private static final String STATE = "state";
@@ -268,6 +273,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                 }
             } catch (IOException | RuntimeException damaged) {
                 // Recovery must not depend on the data that it replaces.
+                LOG.debug("cannot read the revision in {}", directory, damaged);
             }
         }
         return 0;

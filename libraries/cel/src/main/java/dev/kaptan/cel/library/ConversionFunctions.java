@@ -5,6 +5,7 @@ import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.TypeValue;
 import dev.kaptan.cel.value.UInt;
 import dev.kaptan.cel.value.ValueFormatter;
+import dev.kaptan.helpers.GoStrings;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.time.GoDuration;
@@ -144,11 +145,8 @@ final class ConversionFunctions {
     }
 
     private static Boolean toBool(String text) {
-        return switch (text) {
-            case "1", "t", "T", "true", "TRUE", "True" -> true;
-            case "0", "f", "F", "false", "FALSE", "False" -> false;
-            default -> throw CelException.conversion("string", "bool");
-        };
+        return GoStrings.parseBool(text)
+                .orElseThrow(() -> CelException.conversion("string", "bool"));
     }
 
     private static Object toDuration(Object value) {

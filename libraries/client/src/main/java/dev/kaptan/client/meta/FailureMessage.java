@@ -1,8 +1,12 @@
 package dev.kaptan.client.meta;
 
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 
@@ -14,7 +18,19 @@ import java.io.IOException;
  */
 public final class FailureMessage {
 
+    private static final Logger LOG = LoggerFactory.getLogger(FailureMessage.class);
+
     private FailureMessage() {}
+
+    /** Parses the body of an error response; null if it is none, as from a node's proxy. */
+    public static @Nullable Status status(KubernetesClient client, String body) {
+        try {
+            return client.getKubernetesSerialization().unmarshal(body, Status.class);
+        } catch (RuntimeException e) {
+            LOG.debug("an error response is not a Status", e);
+            return null;
+        }
+    }
 
     /**
      * Returns the server's message for a rejected request, the root cause's message for an I/O

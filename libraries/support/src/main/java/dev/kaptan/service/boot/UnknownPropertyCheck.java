@@ -28,9 +28,20 @@ import java.util.stream.Stream;
  */
 public final class UnknownPropertyCheck implements BeanFactoryPostProcessor {
 
-    /** What Kubernetes adds to a Pod's environment for a Service such as {@code kaptan-gateway}. */
-    private static final Pattern SERVICE_LINK =
-            Pattern.compile("[A-Z_0-9]+_(SERVICE_HOST|SERVICE_PORT\\w*|PORT(_\\d\\w*)?)");
+    private static final String SERVICE_HOST = "_SERVICE_HOST";
+
+    private final List<String> delegated;
+
+    public UnknownPropertyCheck() {
+        this(List.of());
+    }
+
+    /**
+     * @param delegated the prefixes of properties that a plugin binds by itself
+     */
+    public UnknownPropertyCheck(List<String> delegated) {
+        this.delegated = delegated;
+    }
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
@@ -47,7 +58,7 @@ public final class UnknownPropertyCheck implements BeanFactoryPostProcessor {
      * @param records annotated with {@link ConfigurationProperties}
      * @throws IllegalArgumentException with the first unknown name and the most similar known one
      */
-    public static void requireKnown(ConfigurableEnvironment environment, List<Class<?>> records) {
+    public void requireKnown(ConfigurableEnvironment environment, List<Class<?>> records) {
         var prefixes = new ArrayList<String>();
         var known = new TreeMap<String, Boolean>();
         for (var type : records) {
@@ -55,19 +66,27 @@ public final class UnknownPropertyCheck implements BeanFactoryPostProcessor {
             prefixes.add(prefix + ".");
             addNames(prefix, type, known);
         }
-        // A storage engine binds the properties under its name by itself.
-        known.put("kaptan.state." + environment.getProperty("kaptan.state.engine", "ratis"), true);
+        delegated.forEach(prefix -> known.put(prefix, true));
         for (var source : environment.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> enumerable) {
                 for (var name : enumerable.getPropertyNames()) {
                     var dotted = name.toLowerCase(Locale.ROOT).replace('_', '.');
                     if (prefixes.stream().anyMatch(dotted::startsWith)
-                            && !SERVICE_LINK.matcher(name).matches()) {
+                            && !isServiceLink(name, enumerable)) {
                         requireKnown(name, known);
                     }
                 }
             }
         }
+    }
+
+    /** Returns whether Kubernetes set the variable for a Service such as {@code kaptan-gateway}. */
+    private static boolean isServiceLink(String name, EnumerablePropertySource<?> source) {
+        return Stream.of(source.getPropertyNames())
+                .filter(each -> each.endsWith(SERVICE_HOST))
+                .map(each -> Pattern.quote(each.substring(0, each.lastIndexOf(SERVICE_HOST))))
+                .anyMatch(service ->
+                        name.matches(service + "_(SERVICE_HOST|SERVICE_PORT\\w*|PORT(_\\d\\w*)?)"));
     }
 
     /**

@@ -32,6 +32,7 @@ import javax.security.auth.x500.X500Principal;
 public final class CertificateRequest {
 
     private static final String PEM_TYPE = "CERTIFICATE REQUEST";
+    private static final String WRONG_BLOCK = "PEM block type must be " + PEM_TYPE;
 
     private final PKCS10CertificationRequest request;
     private final CertificateSubject identity;
@@ -52,7 +53,7 @@ public final class CertificateRequest {
     public static CertificateRequest parse(byte[] pem) {
         PemObject block = firstBlock(pem);
         if (block == null || !block.getType().equals(PEM_TYPE)) {
-            throw new MalformedCsrException("PEM block type must be " + PEM_TYPE);
+            throw new MalformedCsrException(WRONG_BLOCK);
         }
         try {
             var request = new PKCS10CertificationRequest(block.getContent());
@@ -70,7 +71,7 @@ public final class CertificateRequest {
         try (var reader = new PemReader(new StringReader(text))) {
             return reader.readPemObject();
         } catch (IOException | RuntimeException malformed) {
-            return null;
+            throw new MalformedCsrException(WRONG_BLOCK, malformed);
         }
     }
 

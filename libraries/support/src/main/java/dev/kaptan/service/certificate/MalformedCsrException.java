@@ -8,4 +8,8 @@ public final class MalformedCsrException extends IllegalArgumentException {
     MalformedCsrException(String message) {
         super(message);
     }
+
+    MalformedCsrException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

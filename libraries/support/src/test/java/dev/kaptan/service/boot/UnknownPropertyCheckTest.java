@@ -32,7 +32,14 @@ class UnknownPropertyCheckTest {
         try (var context = new AnnotationConfigApplicationContext()) {
             context.getEnvironment()
                     .getPropertySources()
-                    .addFirst(new MapPropertySource("test", Map.of(property, "1")));
+                    .addFirst(
+                            new MapPropertySource(
+                                    "test",
+                                    Map.of(
+                                            property,
+                                            "1",
+                                            "KAPTAN_AGENT_SERVICE_HOST",
+                                            "10.96.0.9")));
             context.register(Service.class, UnknownPropertyCheck.class);
             context.refresh();
         }
@@ -50,7 +57,7 @@ class UnknownPropertyCheckTest {
                 "kaptan.agent.cluster-dns[0]",
                 "kaptan.agent.csi.kubelet-dir",
                 "kaptan.gateway.of-another-service",
-                "KAPTAN_AGENT_SERVICE_HOST",
+                "KAPTAN_AGENT_SERVICE_PORT",
                 "KAPTAN_AGENT_PORT_10250_TCP_ADDR",
                 "KAPTAN_HEAP"
             })
@@ -63,6 +70,7 @@ class UnknownPropertyCheckTest {
         "kaptan.agent.max-pod, property, kaptan.agent.max-pods",
         "kaptan.agent.tls.authority-ca, property, kaptan.agent.tls.client-ca",
         "kaptan.agent.csi.kubelet-directory, property, kaptan.agent.csi.kubelet-dir",
+        "KAPTAN_AGENT_MAXPODS_PORT, environment variable, KAPTAN_AGENT_MAXPODS",
         "KAPTAN_AGENT_MAXPDOS, environment variable, KAPTAN_AGENT_MAXPODS"
     })
     void aMisspeltNameStopsTheStart(String given, String sort, String meant) {

@@ -2,6 +2,8 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.helpers.GoStrings;
+
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 
 import org.jspecify.annotations.Nullable;
@@ -71,13 +73,9 @@ final class NginxAnnotations {
         return setting(name, NginxAnnotations::parseBoolean, otherwise);
     }
 
-    /** Accepts what Go's {@code strconv.ParseBool} does. */
     static boolean parseBoolean(String text) {
-        return switch (text) {
-            case "1", "t", "T", "true", "True", "TRUE" -> true;
-            case "0", "f", "F", "false", "False", "FALSE" -> false;
-            default -> throw new IllegalArgumentException("it must be true or false");
-        };
+        return GoStrings.parseBool(text)
+                .orElseThrow(() -> new IllegalArgumentException("it must be true or false"));
     }
 
     /** Returns the annotations that nothing has read, by their full names. */

@@ -26,6 +26,11 @@ public record DockerSettings(
         int concurrentCalls,
         int concurrentStarts) {
 
+    /** Where a Docker engine listens by default, also as seen from a container that mounts it. */
+    public static final String DEFAULT_SOCKET = "/var/run/docker.sock";
+
+    public static final String DEFAULT_HOST = "unix://" + DEFAULT_SOCKET;
+
     public DockerSettings {
         if (node.isBlank()) {
             throw new IllegalArgumentException("node must not be blank");

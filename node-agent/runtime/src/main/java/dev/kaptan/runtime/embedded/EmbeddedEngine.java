@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -109,6 +110,11 @@ public final class EmbeddedEngine {
     /** Returns the name of the top-level cgroup that {@link #remove} removes. */
     public static String cgroup(Path directory) {
         return new EngineDirectoryLayout(directory).cgroup();
+    }
+
+    /** Returns a {@code ctr} command line for the Pods and images of the engine in a directory. */
+    public static List<String> ctrCommand(Path directory, String... arguments) {
+        return new EngineDirectoryLayout(directory).ctrCommand(arguments);
     }
 
     /**

@@ -42,6 +42,6 @@ record AlternatingRounds<T>(List<T> own, List<T> other) {
 
     /** Returns a summary of the per-round ratio of this checkout's metric to the other server's. */
     String ratio(ToDoubleFunction<T> metric) {
-        return MeasurementSample.ofRatios(own, other, metric).summary(2);
+        return MeasurementSample.ratio(own, other, metric).summary();
     }
 }

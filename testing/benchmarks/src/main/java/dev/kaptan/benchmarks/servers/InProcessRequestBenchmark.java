@@ -39,6 +39,11 @@ public final class InProcessRequestBenchmark implements Benchmark {
     @Option(names = "--requests", description = "Requests of each kind, after as many to warm up")
     private int requests = 20_000;
 
+    @Option(
+            names = "--idle-plugin",
+            description = "Give this build an admission plugin that handles no operation")
+    private boolean idlePlugin;
+
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException, URISyntaxException {
         var work = Files.createTempDirectory("kaptan-benchmark");
@@ -50,8 +55,8 @@ public final class InProcessRequestBenchmark implements Benchmark {
             var own = new ArrayList<Properties>();
             var others = new ArrayList<Properties>();
             for (int i = 0; i < rounds; i++) {
-                own.add(measure(Path.of("."), keys.data()));
-                others.add(measure(other, keys.data()));
+                own.add(measure(Path.of("."), keys.data(), idlePlugin));
+                others.add(measure(other, keys.data(), false));
             }
             var report =
                     BenchmarkReport.of(
@@ -71,7 +76,7 @@ public final class InProcessRequestBenchmark implements Benchmark {
         }
     }
 
-    private Properties measure(Path checkout, Path data)
+    private Properties measure(Path checkout, Path data, boolean plugin)
             throws IOException, InterruptedException, URISyntaxException {
         var classes =
                 Path.of(getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -85,7 +90,8 @@ public final class InProcessRequestBenchmark implements Benchmark {
                         checkout.resolve("cli/target/kaptan/lib") + "/*:" + classes,
                         InProcessRequests.class.getName(),
                         data.toString(),
-                        Integer.toString(requests));
+                        Integer.toString(requests),
+                        Boolean.toString(plugin));
         var result = new Properties();
         result.load(new StringReader(output));
         return result;

@@ -5,6 +5,9 @@ import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -24,7 +27,8 @@ import java.util.concurrent.FutureTask;
 /**
  * Sends requests to a gateway in this JVM, whose store is in memory, and prints the microseconds of
  * CPU time for each. It runs on the jars of any build, so it uses only what they have in common.
- * The arguments are a cluster's data directory and the number of requests.
+ * The arguments are a cluster's data directory, the number of requests, and whether to add an idle
+ * plugin.
  */
 final class InProcessRequests {
 
@@ -36,7 +40,7 @@ final class InProcessRequests {
         var data = Path.of(arguments[0]);
         int count = Integer.parseInt(arguments[1]);
         var local = new InProcessGateway();
-        startGateway(data.resolve("pki"), local);
+        startGateway(data.resolve("pki"), local, Boolean.parseBoolean(arguments[2]));
         var client =
                 KubernetesClientFactory.open(
                         new Credentials.Kubeconfig(data.resolve("kubeconfig")),
@@ -78,12 +82,26 @@ final class InProcessRequests {
                 .build();
     }
 
-    private static void startGateway(Path pki, InProcessGateway local) {
+    /** Loaded only on request, because older builds have no plugins. */
+    private static final class IdlePlugin implements ValidatingAdmissionPlugin {
+        @Override
+        public boolean handles(Operation operation) {
+            return false;
+        }
+
+        @Override
+        public void validate(AdmissionRequest request) {}
+    }
+
+    private static void startGateway(Path pki, InProcessGateway local, boolean plugin) {
         var beans =
                 new SpringApplicationRunListener() {
                     @Override
                     public void contextPrepared(ConfigurableApplicationContext context) {
                         context.getBeanFactory().registerSingleton("local", local);
+                        if (plugin) {
+                            context.getBeanFactory().registerSingleton("idle", new IdlePlugin());
+                        }
                         context.getBeanFactory()
                                 .registerSingleton(
                                         "memory", new InMemoryKeyValueStore(Clock.systemUTC()));

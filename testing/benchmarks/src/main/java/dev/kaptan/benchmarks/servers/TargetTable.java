@@ -43,13 +43,13 @@ final class TargetTable {
             ToDoubleFunction<T> metric,
             int decimals,
             Target target) {
-        var ratios = MeasurementSample.ofRatios(rounds.own(), rounds.other(), metric);
+        var ratios = MeasurementSample.ratio(rounds.own(), rounds.other(), metric);
         report.row(
                 what,
                 MeasurementSample.of(rounds.other(), metric).summary(decimals),
                 MeasurementSample.of(rounds.own(), metric).summary(decimals),
-                ratios.summary(2),
-                target.verdict(ratios.median()));
+                ratios.summary(),
+                target.verdict(ratios.ofMedians()));
     }
 
     BenchmarkReport report() {

@@ -1,11 +1,12 @@
 package dev.kaptan.differential.generated;
 
+import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Difference;
-import dev.kaptan.differential.GatewayControlPlane;
 import dev.kaptan.differential.KaptanControlPlane;
 import dev.kaptan.differential.Recordings;
+import dev.kaptan.gateway.TestGateway;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,16 @@ class RecordedCasesTest {
     @Test
     @Tag("integration")
     void theGatewayHasUpstreamsResults(@TempDir Path directory) throws Exception {
-        try (var gateway = new GatewayControlPlane(directory)) {
-            replay(gateway.client());
+        try (var gateway =
+                        TestGateway.start(
+                                directory,
+                                ApiServer::start,
+                                "--kaptan.gateway.service-cidr=10.96.0.0/16",
+                                "--kaptan.gateway.kubernetes-version=1.34");
+                var client =
+                        new ApiClient(
+                                "https://127.0.0.1:" + gateway.port(), TestGateway.ADMIN_TOKEN)) {
+            replay(client);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.agent.boot.config;
 
 import dev.kaptan.agent.container.SysctlAllowlist;
 import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.docker.DockerSettings;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -63,7 +64,7 @@ public record AgentProperties(
         String nodeName,
         @Nullable String nodeAddress,
         @DefaultValue("/var/lib/kaptan/agent") Path dataDir,
-        @DefaultValue("unix:///var/run/docker.sock") String dockerHost,
+        @DefaultValue(DockerSettings.DEFAULT_HOST) String dockerHost,
         @Nullable String containerRuntimeEndpoint,
         @Nullable Path engineDir,
         @DefaultValue("false") boolean simulated,

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine.server.exchange;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
+import dev.kaptan.helpers.GoStrings;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
@@ -85,7 +85,7 @@ public final class DocumentResponseWriter {
         }
         var requested = exchange.parsedQuery().first("pretty");
         if (!requested.isEmpty()) {
-            return List.of("1", "t", "true").contains(requested.toLowerCase(Locale.ROOT));
+            return GoStrings.parseBool(requested).orElse(false);
         }
         var agent = exchange.header("User-Agent");
         return agent != null && PRETTY_USER_AGENTS.stream().anyMatch(agent::startsWith);

@@ -16,15 +16,15 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 
-/** A gateway with objects but no controllers, and browsers that open its web UI. */
-final class WebUiTestCluster implements AutoCloseable {
+/** Creates objects on a {@link TestGateway}, and opens its web UI in browsers. */
+final class WebUiDriver implements AutoCloseable {
 
     final TestGateway gateway;
     final HttpClient anonymous;
     private final Path folder;
     private HttpClient admin;
 
-    WebUiTestCluster(Path folder, String... settings) throws IOException {
+    WebUiDriver(Path folder, String... settings) throws IOException {
         this.folder = folder;
         gateway = TestGateway.start(folder, ApiServer::start, settings);
         admin = gateway.admin();
