@@ -11,6 +11,7 @@ import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
+import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
 import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
@@ -47,6 +48,7 @@ import picocli.CommandLine.ScopeType;
             SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,
             EnvtestStartupBenchmark.class,
+            EnvtestSuiteBenchmark.class,
             InProcessRequestBenchmark.class,
             ServiceDnsBenchmark.class,
             IngressProxyBenchmark.class
