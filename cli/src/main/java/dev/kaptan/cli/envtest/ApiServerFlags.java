@@ -1,13 +1,14 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
-import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
 import dev.kaptan.api.engine.server.authentication.ClientCertificateVerifier;
-import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.gateway.node.ExtensionServerClient;
+import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.tls.TlsContexts;
@@ -15,6 +16,7 @@ import dev.kaptan.service.tls.TlsContexts;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Unmatched;
 
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
 
@@ -41,13 +44,42 @@ final class ApiServerFlags {
 
     private static final Set<String> MODES = Set.of("RBAC", "Node", "AlwaysAllow");
 
+    /** Flags that no client of a test's API server can tell from their defaults. */
+    private static final Pattern WITHOUT_EFFECT =
+            Pattern.compile(
+                    "--?(v|vmodule|(etcd|log|logging|storage|shutdown|kubelet|audit-log-batch"
+                            + "|audit-webhook-batch-throttle)-[a-z-]+|advertise-address"
+                            + "|external-hostname|endpoint-reconciler-type|(contention-)?profiling"
+                            + "|watch-cache(-sizes)?|max-(mutating-)?requests-inflight"
+                            + "|delete-collection-workers|enable-aggregator-routing"
+                            + "|audit-log-(maxage|mode)|insecure-bind-address)(=.*)?");
+
+    /** Flags that are supported only with the value that describes what Kaptan does. */
+    private static final Set<String> FIXED =
+            Set.of(
+                    "--allow-privileged=true",
+                    "--audit-log-compress=false",
+                    "--audit-log-format=json",
+                    "--audit-log-version=audit.k8s.io/v1",
+                    "--audit-webhook-mode=batch",
+                    "--audit-webhook-version=audit.k8s.io/v1",
+                    "--enable-garbage-collector=true",
+                    "--enable-priority-and-fairness=true",
+                    "--insecure-port=0",
+                    "--service-account-lookup=true",
+                    "--service-node-port-range=30000-32767");
+
+    @Mixin final AggregationFlags aggregation = new AggregationFlags();
+    @Mixin final ApiSelectionFlags apis = new ApiSelectionFlags();
+    @Mixin private final AuditFlags audit = new AuditFlags();
+
     @Option(names = "--bind-address")
     String bindAddress = "127.0.0.1";
 
     @Option(names = "--secure-port")
     int securePort = 6443;
 
-    @Option(names = "--anonymous-auth", arity = "0..1")
+    @Option(names = "--anonymous-auth", arity = "0..1", fallbackValue = "true")
     boolean anonymous = true;
 
     @Option(names = "--cert-dir")
@@ -68,9 +100,6 @@ final class ApiServerFlags {
     @Option(names = "--service-cluster-ip-range")
     private String serviceCidr = "10.0.0.0/24";
 
-    @Option(names = "--emulated-version")
-    private String version = KubernetesRelease.DEFAULT.toString();
-
     @Option(names = "--enable-admission-plugins", split = ",")
     private Set<String> enabledPlugins = Set.of();
 
@@ -86,16 +115,10 @@ final class ApiServerFlags {
     @Option(names = "--service-account-key-file", required = true)
     private List<Path> verificationKeys = List.of();
 
-    /** Flags that every caller passes and that need no action here. */
-    @Option(
-            names = {"--etcd-servers", "--allow-privileged", "--advertise-address"},
-            arity = "0..1")
-    private List<String> withoutEffect = List.of();
-
-    @Unmatched List<String> unsupported = new ArrayList<>();
+    @Unmatched private List<String> others = new ArrayList<>();
 
     /**
-     * @throws IllegalArgumentException if a flag is missing or invalid
+     * @throws IllegalArgumentException if a flag is missing, invalid or unsupported
      */
     static ApiServerFlags parse(String... arguments) {
         var flags = new ApiServerFlags();
@@ -112,10 +135,31 @@ final class ApiServerFlags {
                     "--authorization-mode supports only RBAC, Node and AlwaysAllow, not "
                             + flags.modes);
         }
+        var unsupported = flags.unsupported();
+        if (!unsupported.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "these flags are not supported: " + String.join(" ", unsupported));
+        }
         return flags;
     }
 
-    InMemoryServerSettings settings(Clock clock) {
+    /** A value follows its flag after an equals sign, or as the next argument. */
+    private List<String> unsupported() {
+        var joined = new ArrayList<String>();
+        for (var argument : others) {
+            boolean isValue = !argument.startsWith("-") && !joined.isEmpty();
+            joined.add(isValue ? joined.removeLast() + "=" + argument : argument);
+        }
+        return joined.stream()
+                .filter(flag -> !FIXED.contains(flag) && !FIXED.contains(flag + "=true"))
+                .filter(flag -> !WITHOUT_EFFECT.matcher(flag).matches())
+                .toList();
+    }
+
+    /**
+     * @throws IllegalArgumentException if a value is unsupported, or a file is invalid
+     */
+    InMemoryServerSettings settings(Clock clock, ExtensionTlsContextCache extensionTls) {
         var admission =
                 new AdmissionConfig(enabledPlugins, disabledPlugins, PodSecurityConfig.PRIVILEGED);
         var signing = PemFiles.privateKey(signingKey);
@@ -127,8 +171,12 @@ final class ApiServerFlags {
                 serviceCidr,
                 admission,
                 keys,
-                ServedApis.all(KubernetesRelease.parse(version.replaceFirst("^kube=", ""))),
-                Plugins.NONE);
+                apis.apis(),
+                Plugins.NONE,
+                audit.open(),
+                new AggregationConfig(
+                        new ExtensionServerClient(extensionTls),
+                        aggregation.authentication(clientCa)));
     }
 
     /** kube-api-test passes its RSA private key as the key file, and envtest a certificate. */

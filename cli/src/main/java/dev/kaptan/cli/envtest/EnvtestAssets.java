@@ -11,14 +11,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
  * Writes a folder with the {@code etcd}, {@code kube-apiserver} and {@code kubectl} that envtest
- * runs.
+ * runs, and a {@code setup-envtest} for Makefiles.
  */
 public record EnvtestAssets(Installation installation, KubernetesRelease release) {
 
@@ -29,6 +33,9 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
                     "-XX:-UsePerfData",
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Dlogback.configurationFile=logback-quiet.xml");
+
+    private static final String SETUP_ENVTEST = "setup-envtest";
+    private static final Duration NEVER_OUTDATED = Duration.ofDays(3650);
 
     private static final String HEADER =
             "#!/bin/sh\n"
@@ -46,13 +53,22 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
                 Files.createDirectories(root.toAbsolutePath().resolve("k8s").resolve(folderName()));
         var scripts =
                 Map.of(
-                        "etcd", javaScript("etcd", EtcdStub.class),
+                        "etcd",
+                        javaScript("etcd", List.of(), EtcdStub.class),
                         "kube-apiserver",
-                                javaScript(
-                                        "kube-apiserver",
-                                        EnvtestApiServer.class,
-                                        "--emulated-version=" + release),
-                        "kubectl", kubectlScript());
+                        javaScript(
+                                "kube-apiserver",
+                                List.of(
+                                        "-D%s=%s"
+                                                .formatted(
+                                                        EnvtestApiServer.ERROR_FILE,
+                                                        folder.resolve("start-error.txt"))),
+                                EnvtestApiServer.class,
+                                "--emulated-version=" + release),
+                        "kubectl",
+                        kubectlScript(),
+                        SETUP_ENVTEST,
+                        setupScript(root.toAbsolutePath()));
         for (var name : scripts.keySet()) {
             requireOwn(folder.resolve(name));
         }
@@ -62,6 +78,9 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
                     script.getValue(),
                     DurableFiles.Mode.EXECUTABLE);
         }
+        // A Makefile replaces its setup-envtest with the original if that looks out of date.
+        Files.setLastModifiedTime(
+                folder.resolve(SETUP_ENVTEST), FileTime.from(Instant.now().plus(NEVER_OUTDATED)));
         return folder;
     }
 
@@ -89,9 +108,11 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
     }
 
     /** envtest runs each program with {@code --help} first, which must be quick. */
-    private String javaScript(String name, Class<?> main, String... arguments) {
+    private String javaScript(
+            String name, List<String> options, Class<?> main, String... arguments) {
         var command = new ArrayList<>(List.of(JvmCommandLineBuilder.java().toString()));
         command.addAll(JVM_OPTIONS);
+        command.addAll(options);
         command.addAll(List.of("-cp", installation.lib() + "/*", main.getName()));
         command.addAll(List.of(arguments));
         return HEADER
@@ -105,6 +126,17 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
                                 command.stream()
                                         .map(ShellQuoting::alwaysQuote)
                                         .collect(Collectors.joining(" ")));
+    }
+
+    /** Makefiles need one word for {@code kaptan envtest}, because they also use it as a target. */
+    private String setupScript(Path root) {
+        return HEADER
+                + "KAPTAN_CHECKOUT=%s exec sh %s envtest --directory %s \"$@\"\n"
+                        .formatted(
+                                ShellQuoting.alwaysQuote(
+                                        Objects.toString(installation.checkout(), "")),
+                                ShellQuoting.alwaysQuote(installation.home() + "/bin/kaptan"),
+                                ShellQuoting.alwaysQuote(root.toString()));
     }
 
     /** Runs the user's kubectl, and not another such script on the PATH. */

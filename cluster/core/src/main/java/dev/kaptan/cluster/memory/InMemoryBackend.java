@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
+import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.engine.server.exchange.StatusWriter;
 import dev.kaptan.api.engine.server.inprocess.InProcessAdapter;
@@ -71,7 +72,7 @@ public final class InMemoryBackend implements Backend {
     private final Instrumentation instrumentation;
     private final InMemoryKeyValueStore memory;
     private final InProcessAdapter transport = new InProcessAdapter();
-    private final SimulatedKubeletApi kubelets;
+    private final BackendForwarder forwarder;
     private volatile CompletableFuture<InMemoryApiServer> server = new CompletableFuture<>();
     private volatile @Nullable SimulatedNodesComponent nodes;
     private int httpsPort;
@@ -90,7 +91,9 @@ public final class InMemoryBackend implements Backend {
         this.settings = settings.apply(clock);
         this.instrumentation = instrumentation;
         memory = new InMemoryKeyValueStore(clock);
-        kubelets = new SimulatedKubeletApi(this::nodes, instrumentation.script(), clock);
+        forwarder =
+                instrumentation.forwarder(
+                        new SimulatedKubeletApi(this::nodes, instrumentation.script(), clock));
         BootstrapObjectCache.copyTo(memory);
         compactLater();
     }
@@ -209,7 +212,7 @@ public final class InMemoryBackend implements Backend {
                 known =
                         new ServerEntry(
                                 api,
-                                entry.apply(api).decoratedBy(simulating).forwardingTo(kubelets));
+                                entry.apply(api).decoratedBy(simulating).forwardingTo(forwarder));
                 current.set(known);
             }
             known.entry().handle(exchange);

@@ -2,6 +2,7 @@ package dev.kaptan.cluster.memory;
 
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.api.engine.server.RequestDecorator;
+import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 
@@ -18,6 +19,11 @@ public interface Instrumentation {
     /** Returns what calls webhooks in place of the given client. */
     default WebhookCaller webhooks(WebhookCaller client) {
         return client;
+    }
+
+    /** Returns what serves logs, exec and extension API servers in place of the simulation. */
+    default BackendForwarder forwarder(BackendForwarder simulated) {
+        return simulated;
     }
 
     /** Returns the decorator of a component's requests, such as {@code kube-scheduler}'s. */

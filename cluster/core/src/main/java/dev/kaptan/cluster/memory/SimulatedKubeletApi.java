@@ -178,12 +178,7 @@ record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, Ins
 
     /** Returns the response to a request that a real API server might have forwarded. */
     static ApiResponse respondTo(ApiResponse response, String method) {
-        return switch (response) {
-            case ApiResponse.Proxy target -> proxy(target, method);
-            case ApiResponse.ExtensionServer target ->
-                    throw unsupported("extension API servers cannot be reached");
-            case ApiResponse other -> other;
-        };
+        return response instanceof ApiResponse.Proxy target ? proxy(target, method) : response;
     }
 
     /** Confirms the provisioner's requests for volume directories, without creating any. */

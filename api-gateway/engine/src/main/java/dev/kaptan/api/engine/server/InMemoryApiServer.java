@@ -10,7 +10,6 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
-import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
@@ -80,7 +79,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                         new RequestMetrics(new DeferredMeters(null)),
                         new ChainPorts(
                                 RequestFilter.NONE,
-                                Auditor.NONE,
+                                settings.auditor(),
                                 this::promote,
                                 RequestFilter.NONE,
                                 Map.of()));
@@ -109,7 +108,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                 webhooks,
                 KubeletStatsReader.NONE,
                 ComponentHealthReader.NONE,
-                AggregationConfig.NONE,
+                settings.extensions(),
                 settings.apis(),
                 settings.plugins());
     }

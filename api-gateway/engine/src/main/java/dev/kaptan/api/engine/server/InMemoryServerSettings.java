@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.server;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.plugin.Plugins;
 
@@ -16,6 +17,7 @@ import java.time.Clock;
  * @param port the port that the {@code kubernetes} Service advertises
  * @param rbac whether to enforce RBAC; otherwise every user is an administrator
  * @param serviceAccounts the token keys; null to generate them
+ * @param extensions checks and discovers the servers behind APIServices
  */
 public record InMemoryServerSettings(
         Clock clock,
@@ -25,7 +27,9 @@ public record InMemoryServerSettings(
         AdmissionConfig admission,
         @Nullable ServiceAccountKeys serviceAccounts,
         ServedApis apis,
-        Plugins plugins) {
+        Plugins plugins,
+        Auditor auditor,
+        AggregationConfig extensions) {
 
     /** Returns settings with the default Service CIDR and admission plugins. */
     public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
@@ -37,7 +41,9 @@ public record InMemoryServerSettings(
                 AdmissionConfig.BUILT_IN,
                 null,
                 ServedApis.all(KubernetesRelease.DEFAULT),
-                Plugins.NONE);
+                Plugins.NONE,
+                Auditor.NONE,
+                AggregationConfig.NONE);
     }
 
     /** Returns these settings for a server of another Kubernetes release. */
@@ -48,12 +54,30 @@ public record InMemoryServerSettings(
     /** Returns these settings for a server of other APIs. */
     public InMemoryServerSettings with(ServedApis other) {
         return new InMemoryServerSettings(
-                clock, port, rbac, serviceCidr, admission, serviceAccounts, other, plugins);
+                clock,
+                port,
+                rbac,
+                serviceCidr,
+                admission,
+                serviceAccounts,
+                other,
+                plugins,
+                auditor,
+                extensions);
     }
 
     /** Returns these settings with other added plugins. */
     public InMemoryServerSettings with(Plugins other) {
         return new InMemoryServerSettings(
-                clock, port, rbac, serviceCidr, admission, serviceAccounts, apis, other);
+                clock,
+                port,
+                rbac,
+                serviceCidr,
+                admission,
+                serviceAccounts,
+                apis,
+                other,
+                auditor,
+                extensions);
     }
 }
