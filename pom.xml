@@ -742,6 +742,10 @@
             <!-- javac exits before the second JIT tier pays off: two thirds of the CPU time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <!-- The first javac saves its classes for the others (CDS): two thirds of the CPU time in a small module. -->
+            <arg>-J-Xlog:disable</arg>
+            <arg>-J-XX:+AutoCreateSharedArchive</arg>
+            <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac-main.jsa</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -778,6 +782,9 @@
               <compilerArgs combine.self="override">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xlog:disable</arg>
+                <arg>-J-XX:+AutoCreateSharedArchive</arg>
+                <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac-test.jsa</arg>
                 <arg>-parameters</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>

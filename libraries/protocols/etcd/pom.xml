@@ -50,8 +50,6 @@
           <compilerArgs combine.self="override">
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
             <arg>-Xlint:none</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>

@@ -48,9 +48,9 @@ class TestPresetsContractTest {
         @Override
         KubernetesClient connect() throws IOException {
             cluster = KaptanCluster.builder().enableOnly().start();
-            return new KubernetesClientBuilder()
-                    .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
-                    .build();
+            var config = Config.fromKubeconfig(cluster.kubeconfig());
+            config.setRequestRetryBackoffLimit(0); // fabric8 would retry each 5xx for 19 seconds
+            return new KubernetesClientBuilder().withConfig(config).build();
         }
 
         @Override

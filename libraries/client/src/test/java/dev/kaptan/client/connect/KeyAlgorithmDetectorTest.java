@@ -20,7 +20,7 @@ class KeyAlgorithmDetectorTest {
     @Test
     void distinguishesPkcs8EcAndRsaKeys() throws Exception {
         assertThat(KeyAlgorithmDetector.of(pkcs8("EC", 256))).isEqualTo("EC");
-        assertThat(KeyAlgorithmDetector.of(pkcs8("RSA", 2048))).isEqualTo("RSA");
+        assertThat(KeyAlgorithmDetector.of(pkcs8("RSA", 1024))).isEqualTo("RSA");
     }
 
     @Test

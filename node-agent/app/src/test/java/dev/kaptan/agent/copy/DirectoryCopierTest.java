@@ -140,8 +140,11 @@ class DirectoryCopierTest {
 
     @Test
     void rejectsTooDeepTreesAndMissingSources() throws Exception {
-        shell(source, "i=0; while [ $i -lt 600 ]; do mkdir d; cd -P d; i=$((i+1)); done");
+        shell(source, "mkdir -p " + "d/".repeat(600));
         assertThatThrownBy(this::copy).hasMessageContaining("deeper");
+        shell(
+                directory,
+                "find . -name d -prune -exec rm -r {} +"); // JUnit needs seconds for such trees
         source = directory.resolve("none");
         assertThatThrownBy(this::copy).hasMessageContaining("none");
     }

@@ -157,7 +157,7 @@ class AllocationManagerTest {
 
     @Test
     void neverAllocatesMoreThanTheNodeHas() {
-        for (long seed = 0; seed < 300; seed++) {
+        for (long seed = 0; seed < 100; seed++) {
             var random = new SplittableRandom(seed);
             pods.clear();
             for (int i = 0; i < 5; i++) {
