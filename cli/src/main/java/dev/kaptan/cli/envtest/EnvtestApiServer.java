@@ -11,6 +11,8 @@ import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.gateway.node.ExtensionServerProxy;
+import dev.kaptan.service.concurrent.Futures;
+import dev.kaptan.standalone.platform.Platform;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -70,9 +73,9 @@ public final class EnvtestApiServer {
     /** The port serves nothing, not even a health check, until the components run. */
     private static void start(ApiServerFlags flags, ClusterBuilder components)
             throws InterruptedException {
+        var address = new ListenAddress(flags.bindAddress, flags.securePort);
         var listener =
-                HttpListener.https(
-                        new ListenAddress(flags.bindAddress, flags.securePort), flags.tls());
+                CompletableFuture.supplyAsync(() -> HttpListener.https(address, flags.tls()));
         var extensionTls = flags.aggregation.tls();
         var backend =
                 new InMemoryBackend(
@@ -80,7 +83,7 @@ public final class EnvtestApiServer {
                         clock -> flags.settings(clock, extensionTls),
                         forwardingTo(new ExtensionServerProxy(extensionTls, request -> () -> {})));
         settle(components.backend(backend).start());
-        listener.start(backend.handler(flags.clientCertificates(), flags.anonymous));
+        Futures.join(listener).start(backend.handler(flags.clientCertificates(), flags.anonymous));
     }
 
     /** Lets the controllers do their first work, such as the garbage collector's discovery. */
@@ -108,7 +111,7 @@ public final class EnvtestApiServer {
 
     /**
      * envtest discards standard error and reports only a timeout. So the reason also goes to a
-     * file, and to the standard error of the test process or, without {@code /proc}, its terminal.
+     * file, and to the standard error of the test process.
      */
     private static void report(String message) {
         System.err.print(message);
@@ -118,13 +121,8 @@ public final class EnvtestApiServer {
                 Files.writeString(Path.of(file), message);
             }
             if (Files.isSameFile(Path.of("/dev/stderr"), Path.of("/dev/null"))) {
-                var visible =
-                        ProcessHandle.current()
-                                .parent()
-                                .map(test -> Path.of("/proc/" + test.pid() + "/fd/2"))
-                                .filter(Files::isWritable)
-                                .orElse(Path.of("/dev/tty"));
-                Files.writeString(visible, message, StandardOpenOption.APPEND);
+                Files.writeString(
+                        Platform.current().parentErrorOutput(), message, StandardOpenOption.APPEND);
             }
         } catch (IOException e) {
             System.err.println("cannot repeat that message elsewhere: " + e);

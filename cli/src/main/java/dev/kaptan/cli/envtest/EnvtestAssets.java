@@ -3,6 +3,7 @@ package dev.kaptan.cli.envtest;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.install.AotCache;
 import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.install.JvmCommandLineBuilder;
 import dev.kaptan.standalone.platform.ShellQuoting;
@@ -26,12 +27,15 @@ import java.util.stream.Collectors;
  */
 public record EnvtestAssets(Installation installation, KubernetesRelease release) {
 
+    /** A suite ends before the optimizing compiler, or compiling ahead of need, would pay off. */
     private static final List<String> JVM_OPTIONS =
             List.of(
                     "-XX:+UseSerialGC",
+                    "-Xms256m",
+                    "-XX:MetaspaceSize=192m",
                     "-XX:TieredStopAtLevel=1",
-                    "-XX:-UsePerfData",
-                    "--sun-misc-unsafe-memory-access=allow",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTReplayTraining",
                     "-Dlogback.configurationFile=logback-quiet.xml");
 
     private static final String SETUP_ENVTEST = "setup-envtest";
@@ -54,17 +58,9 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
         var scripts =
                 Map.of(
                         "etcd",
-                        javaScript("etcd", List.of(), EtcdStub.class),
+                        javaScript("etcd", etcd()),
                         "kube-apiserver",
-                        javaScript(
-                                "kube-apiserver",
-                                List.of(
-                                        "-D%s=%s"
-                                                .formatted(
-                                                        EnvtestApiServer.ERROR_FILE,
-                                                        folder.resolve("start-error.txt"))),
-                                EnvtestApiServer.class,
-                                "--emulated-version=" + release),
+                        javaScript("kube-apiserver", apiServer(folder)),
                         "kubectl",
                         kubectlScript(),
                         SETUP_ENVTEST,
@@ -107,14 +103,32 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
         }
     }
 
+    private List<String> etcd() {
+        return List.of(
+                JvmCommandLineBuilder.java().toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-cp",
+                installation.lib() + "/kaptan-cli-" + Installation.version() + ".jar",
+                EtcdStub.class.getName());
+    }
+
+    /** It uses the AOT cache if a cluster has created it, which takes longer than most suites. */
+    private List<String> apiServer(Path folder) throws IOException {
+        var options = new ArrayList<>(JVM_OPTIONS);
+        options.addAll(new AotCache(installation).jvmOptions());
+        options.add("-D" + EnvtestApiServer.ERROR_FILE + "=" + folder.resolve("start-error.txt"));
+        var command =
+                new ArrayList<>(
+                        new JvmCommandLineBuilder(installation)
+                                .command(options, EnvtestApiServer.class.getName()));
+        command.add("--emulated-version=" + release);
+        return command;
+    }
+
     /** envtest runs each program with {@code --help} first, which must be quick. */
-    private String javaScript(
-            String name, List<String> options, Class<?> main, String... arguments) {
-        var command = new ArrayList<>(List.of(JvmCommandLineBuilder.java().toString()));
-        command.addAll(JVM_OPTIONS);
-        command.addAll(options);
-        command.addAll(List.of("-cp", installation.lib() + "/*", main.getName()));
-        command.addAll(List.of(arguments));
+    private String javaScript(String name, List<String> command) {
         return HEADER
                 + """
                 case ${1:-} in -h | --help | --version) echo "%s for tests, served by Kaptan %s"; exit ;; esac

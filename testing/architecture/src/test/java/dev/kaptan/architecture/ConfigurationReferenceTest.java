@@ -54,7 +54,7 @@ class ConfigurationReferenceTest {
             | `KAPTAN_HEAP` | Heap limit, if `memory` is not set |
             | `KAPTAN_LOGGING_FORMAT` | Log format, if `logging-format` is not set |
             | `KAPTAN_NO_AOT` | If not empty, the AOT cache that speeds up starts is not used |
-            | `KAPTAN_ENVTEST_CONTROLLERS` | `true`, or the [names of components](embedding.md#components), adds controllers and a simulated node to the API server of [`kaptan envtest`](../how-to/envtest.md) |
+            | `KAPTAN_ENVTEST_CONTROLLERS` | Adds [controllers](../how-to/envtest.md#add-controllers-and-pods) to the API server of `kaptan envtest`: `true` for garbage collection and namespace deletion, `all`, or their names |
             | `KAPTAN_TIERED` | Highest JIT tier, from 1 to 4. The default is 4 |
             | `KAPTAN_UNITS` | Directory in which `kaptan autostart` writes systemd units |
             | `KAPTAN_DIST` | Build that `./kaptan` runs instead of the checkout's own |

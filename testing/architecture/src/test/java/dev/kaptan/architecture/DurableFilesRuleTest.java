@@ -49,6 +49,7 @@ class DurableFilesRuleTest {
                     entry("OomScores", KERNEL),
                     entry("AuditLogBackend", LOG),
                     entry("ContainerdLogRotator", LOG),
+                    entry("EnvtestApiServer", LOG),
                     entry("LogRotator", LOG),
                     entry("ClusterDiagnostics", LOG),
                     entry("DockerLayerReader", SCRATCH),

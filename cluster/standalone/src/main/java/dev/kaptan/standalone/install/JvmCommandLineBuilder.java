@@ -58,6 +58,11 @@ public record JvmCommandLineBuilder(Installation installation) {
 
     /** Returns the command line up to and including the main class, without {@link HeapOptions}. */
     public List<String> command(List<String> extraOptions) {
+        return command(extraOptions, MAIN_CLASS);
+    }
+
+    /** Like {@link #command(List)}, for another program that can use the {@link AotCache}. */
+    public List<String> command(List<String> extraOptions, String mainClass) {
         var command = new ArrayList<>(List.of(java().toString()));
         command.addAll(OPTIONS);
         if (Platform.current().isContainerHost()) {
@@ -65,7 +70,7 @@ public record JvmCommandLineBuilder(Installation installation) {
         }
         command.add("-XX:TieredStopAtLevel=" + System.getenv().getOrDefault("KAPTAN_TIERED", "4"));
         command.addAll(extraOptions);
-        command.addAll(List.of("-cp", classPath(), MAIN_CLASS));
+        command.addAll(List.of("-cp", classPath(), mainClass));
         return command;
     }
 

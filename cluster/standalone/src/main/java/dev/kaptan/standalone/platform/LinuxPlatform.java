@@ -35,6 +35,15 @@ final class LinuxPlatform extends PosixPlatform {
     }
 
     @Override
+    public Path parentErrorOutput() {
+        return ProcessHandle.current()
+                .parent()
+                .map(parent -> proc.resolve(parent.pid() + "/fd/2"))
+                .filter(Files::isWritable)
+                .orElseGet(super::parentErrorOutput);
+    }
+
+    @Override
     public BootService bootService(String name, Path dataDirectory) {
         return SystemdService.of(name, dataDirectory, isRoot());
     }

@@ -29,6 +29,11 @@ public interface Platform {
         return "root".equals(System.getProperty("user.name"));
     }
 
+    /** Returns the parent process's standard error if it can be opened, or else the terminal. */
+    default Path parentErrorOutput() {
+        return Path.of("/dev/tty");
+    }
+
     /** Detaches this process from its terminal, so that neither Ctrl-C nor a hangup reaches it. */
     void detach();
 

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 
 /**
  * Compares how long an envtest suite takes on Kaptan and on etcd with kube-apiserver, including
- * their start and stop. A suite that fails ends the benchmark.
+ * their start and stop. Kaptan has its AOT cache. A suite that fails ends the benchmark.
  */
 @Command(
         name = "envtest-suite",
@@ -48,6 +48,7 @@ public final class EnvtestSuiteBenchmark implements Benchmark {
         try {
             Files.createSymbolicLink(work.resolve("kube-apiserver"), apiServer.toAbsolutePath());
             Files.createSymbolicLink(work.resolve("etcd"), etcd.toAbsolutePath());
+            LocalCommandRunner.run(KaptanLauncher.LOCAL_SCRIPT.toString(), "create-cache");
             var assets =
                     LocalCommandRunner.run(
                                     KaptanLauncher.LOCAL_SCRIPT.toString(),

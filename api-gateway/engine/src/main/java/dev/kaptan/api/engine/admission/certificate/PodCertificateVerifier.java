@@ -14,7 +14,6 @@ import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.service.certificate.CertificateRequest;
 import dev.kaptan.service.certificate.MalformedCsrException;
 
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
@@ -34,6 +33,10 @@ import java.util.Set;
 public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
 
     private static final int MAX_STUB_BYTES = 10 * 1024;
+
+    /** As text, because Bouncy Castle's constant would make every start verify its signed jar. */
+    private static final String RSA = "1.2.840.113549.1.1.1";
+
     private static final String ED25519 = "1.3.101.112";
 
     /** The object identifiers of P-256, P-384 and P-521. */
@@ -101,7 +104,7 @@ public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
 
     private static boolean isSupported(SubjectPublicKeyInfo key) throws IOException {
         var algorithm = key.getAlgorithm();
-        if (algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption)) {
+        if (algorithm.getAlgorithm().getId().equals(RSA)) {
             int bits = RSAPublicKey.getInstance(key.parsePublicKey()).getModulus().bitLength();
             return bits == 3072 || bits == 4096;
         }
