@@ -1,6 +1,5 @@
 package dev.kaptan.cli.audit;
 
-import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cli.permissions.ResolvedBinding;
@@ -102,7 +101,7 @@ public final class PermissionUsage {
         for (ResolvedBinding resolvedBinding : grants) {
             if (resolvedBinding.appliesTo(user, groups)) {
                 resolvedBinding.rules().stream()
-                        .flatMap(rule -> unused(rule).stream())
+                        .flatMap(rule -> rule.unusedBy(requests).stream())
                         .distinct()
                         .forEach(each ->
                                 unused.add(
@@ -115,34 +114,5 @@ public final class PermissionUsage {
             }
         }
         return unused;
-    }
-
-    private List<String> unused(PolicyRule rule) {
-        var unused = new ArrayList<String>();
-        for (String verb : rule.verbs()) {
-            for (String group : rule.apiGroups()) {
-                for (String resource : rule.resources()) {
-                    if (isUnused(verb, List.of(group), List.of(resource), rule, List.of())) {
-                        unused.add(verb + " " + resource + (group.isEmpty() ? "" : "." + group));
-                    }
-                }
-            }
-            for (String path : rule.nonResourceUrls()) {
-                if (isUnused(verb, List.of(), List.of(), rule, List.of(path))) {
-                    unused.add(verb + " " + path);
-                }
-            }
-        }
-        return unused;
-    }
-
-    private boolean isUnused(
-            String verb,
-            List<String> groups,
-            List<String> resources,
-            PolicyRule rule,
-            List<String> paths) {
-        var part = new PolicyRule(List.of(verb), groups, resources, rule.resourceNames(), paths);
-        return requests.stream().noneMatch(part::allows);
     }
 }

@@ -12,7 +12,7 @@ final class ClusterDiagnostics extends RuntimeException {
     private static final int MAX_ENTRIES = 40;
     private static final int MAX_FILE_NAME_LENGTH = 200;
 
-    private ClusterDiagnostics(String text) {
+    ClusterDiagnostics(String text) {
         super(text, null, false, false);
     }
 

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
  * }
  * </pre>
  *
- * <p>Two runs without faults record the writes and the expected state. The faults at each write are
- * a restart before it, a restart after it, a lost response, a conflict, and a stale cache. The
+ * <p>Runs without faults record the writes, the expected state, and the values that vary. A fault
+ * is blamed for a failure only if further runs without it pass. The faults at each write are a
+ * restart before it, a restart after it, a lost response, a conflict, and a stale cache. The
  * comparison ignores generated names, UIDs, timestamps, allocated addresses, Events, Leases, and
  * whatever the cluster's own controllers write. Instances are immutable.
  *
@@ -136,7 +137,8 @@ public final class Exploration {
     }
 
     /**
-     * Excludes a field that differs from run to run, such as a generated password.
+     * Excludes a field from the comparison. Counters, and values that are new in every run, are
+     * excluded without this.
      *
      * @param kind the objects' kind, such as {@code Secret}
      * @param path a dotted path as failures print it, such as {@code data.password}; everything
@@ -180,8 +182,8 @@ public final class Exploration {
     }
 
     /**
-     * Sets how long the operator may take to reach the expected state after the test has returned.
-     * It must cover the operator's retry delays.
+     * Sets how long the operator may take for each further write after the test has returned. It
+     * must cover the operator's retry delays.
      *
      * @param timeout real time; the default is 10 seconds
      * @return the changed exploration

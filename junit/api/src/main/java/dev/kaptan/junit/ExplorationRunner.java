@@ -1,9 +1,10 @@
 package dev.kaptan.junit;
 
-import dev.kaptan.junit.internal.FinalState;
+import dev.kaptan.junit.internal.ExplorationBackend;
+import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.InjectionPoint;
 import dev.kaptan.junit.internal.IsolatedRuntime;
-import dev.kaptan.junit.internal.OperatorRun;
+import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.junit.internal.RunSettings;
 
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,13 +23,11 @@ final class ExplorationRunner {
 
     private static final String NO_FAULT = "without faults";
 
-    private record Outcome(FinalState state, List<InjectionPoint> points) {}
-
     private final Exploration settings;
     private final Exploration.Step test;
     private final String testClass;
     private final String testMethod;
-    private @Nullable Outcome reference;
+    private @Nullable ExplorationBackend engine;
     private @Nullable Throwable referenceFailure;
 
     ExplorationRunner(Exploration settings, Exploration.Step test) {
@@ -63,60 +61,60 @@ final class ExplorationRunner {
                 Stream.of(this).flatMap(ExplorationRunner::faultTests));
     }
 
-    private synchronized Outcome reference() throws Throwable {
+    private synchronized ExplorationBackend reference() throws Throwable {
         if (referenceFailure != null) {
             throw referenceFailure;
         }
         try {
-            if (reference == null) {
-                reference = recordReference();
+            if (engine == null) {
+                engine =
+                        IsolatedRuntime.provider()
+                                .explore(
+                                        IsolatedRuntime.callback(
+                                                ExploredTest.Factory.class,
+                                                () ->
+                                                        IsolatedRuntime.callback(
+                                                                ExploredTest.class, new Run())),
+                                        new RunSettings(
+                                                settings.quietPeriod,
+                                                settings.timeout,
+                                                settings.ignoredFields));
+                report(engine.withoutFaults(), new InjectionPoint(NO_FAULT, NO_FAULT));
+                if (engine.injectionPoints().isEmpty()) {
+                    throw new AssertionError(
+                            "The operator wrote nothing. It must use the connection that it is"
+                                    + " started with, and the test must wait for its work.");
+                }
             }
-            return reference;
+            return engine;
         } catch (Throwable failure) {
             referenceFailure = failure;
             throw failure;
         }
     }
 
-    /** Keeps the writes that occur in both runs. The others depend on timing. */
-    private Outcome recordReference() throws Throwable {
-        var first = run(null, null);
-        var second = run(null, first.state());
-        if (first.points().isEmpty()) {
-            throw new AssertionError(
-                    "The operator wrote nothing. It must use the connection that it is started"
-                            + " with, and the test must wait for its work.");
-        }
-        var both = first.points().stream().filter(second.points()::contains).toList();
-        return new Outcome(first.state(), both);
-    }
-
     private Stream<DynamicTest> faultTests() {
-        Outcome expected;
+        List<InjectionPoint> points;
         try {
-            expected = reference();
+            points = reference().injectionPoints();
         } catch (Throwable reportedByTheFirstTest) {
             return Stream.empty();
         }
-        var all =
-                settings.replay == null
-                        ? expected.points()
-                        : List.of(find(settings.replay, expected));
+        var all = settings.replay == null ? points : List.of(find(settings.replay, points));
         int runs = Math.min(all.size(), settings.budget);
         var tests =
                 IntStream.range(0, runs)
                         .mapToObj(i -> all.get((int) ((long) i * all.size() / runs)))
                         .map(point ->
-                                DynamicTest.dynamicTest(
-                                        point.description(), () -> run(point, expected.state())));
+                                DynamicTest.dynamicTest(point.description(), () -> inject(point)));
         return runs == all.size()
                 ? tests
                 : Stream.concat(tests, Stream.of(overBudget(all.size() - runs)));
     }
 
     /** An unknown ID is still tried, because its write may occur only in some runs. */
-    private static InjectionPoint find(String id, Outcome reference) {
-        return reference.points().stream()
+    private static InjectionPoint find(String id, List<InjectionPoint> points) {
+        return points.stream()
                 .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElse(new InjectionPoint(id, id));
@@ -132,103 +130,138 @@ final class ExplorationRunner {
                 });
     }
 
-    private Outcome run(@Nullable InjectionPoint fault, @Nullable FinalState expected)
-            throws Throwable {
-        try (var cluster = Kaptan.start(settings.options);
-                var redirection = DefaultClientConfig.attach(cluster)) {
-            for (var step : settings.setup) {
-                step.run(cluster);
-            }
-            long start = cluster.backend.timelinePosition();
-            try (var run = startOperator(cluster, fault)) {
-                Outcome outcome;
-                try {
-                    outcome = check(cluster, run, expected);
-                } catch (TestAbortedException aborted) {
-                    throw aborted;
-                } catch (Exception | AssertionError failure) {
-                    var name =
-                            testClass + "." + testMethod + (fault == null ? "" : "." + fault.id());
-                    var explained =
-                            fault != null && run.faultInjected()
-                                    ? explain(fault, failure)
-                                    : expected == null ? failure : notDeterministic(failure);
-                    explained.addSuppressed(ClusterDiagnostics.of(cluster, "default", start, name));
-                    throw explained;
-                }
-                if (fault != null && !run.faultInjected()) {
-                    var problem = "the write did not occur in this run: " + fault.id();
-                    throw settings.replay == null
-                            ? new TestAbortedException(problem)
-                            : new AssertionError(
-                                    problem
-                                            + "\nThe faults are:\n  "
-                                            + reference().points().stream()
-                                                    .map(InjectionPoint::id)
-                                                    .collect(Collectors.joining("\n  ")));
-                }
-                return outcome;
-            }
-        }
+    /** The runs of one exploration learn from each other, so they take turns. */
+    private synchronized void inject(InjectionPoint fault) throws Throwable {
+        report(reference().inject(fault.id()), fault);
     }
 
-    private OperatorRun startOperator(Kaptan cluster, @Nullable InjectionPoint fault) {
-        Function<String, AutoCloseable> start =
-                url -> {
-                    var connection = new ClusterConnection(cluster, "operator", url, "default");
-                    try {
-                        return DefaultClientConfig.withUrl(
-                                url, () -> settings.operator.start(connection));
-                    } catch (Exception e) {
-                        throw new IllegalStateException("the operator did not start: " + e, e);
-                    }
+    private void report(ExplorationBackend.Outcome outcome, InjectionPoint fault) throws Throwable {
+        var cause = outcome.cause();
+        if (cause instanceof TestAbortedException) {
+            throw cause;
+        }
+        Throwable failure =
+                switch (outcome.result()) {
+                    case PASSED -> null;
+                    case NOT_INJECTED -> throw notInjected(fault);
+                    case TEST_FAILS ->
+                            cause == null ? new AssertionError(outcome.problem()) : cause;
+                    case NOT_DETERMINISTIC ->
+                            new AssertionError(
+                                    "The outcome is not deterministic: a run ended differently"
+                                        + " although no fault was injected. This is a race in the"
+                                        + " operator, or the test does not wait for it. To exclude"
+                                        + " a field, use ignoring(kind, path).\n"
+                                            + outcome.problem(),
+                                    cause);
+                    case FAULT_FAILS -> explain(fault, outcome, "");
+                    case FAULT_FAILS_SOMETIMES ->
+                            explain(
+                                    fault,
+                                    outcome,
+                                    "\n"
+                                        + "A second run with this fault passed, so timing matters"
+                                        + " too.");
                 };
-        return cluster.backend.startOperator(
-                IsolatedRuntime.callback(start),
-                new RunSettings(
-                        fault == null ? null : fault.id(),
-                        settings.quietPeriod,
-                        settings.timeout,
-                        settings.ignoredFields));
-    }
-
-    private Outcome check(Kaptan cluster, OperatorRun run, @Nullable FinalState expected)
-            throws Throwable {
-        test.run(cluster);
-        var state = run.settle(expected);
-        var differences = expected == null ? List.<String>of() : state.differencesFrom(expected);
-        if (!differences.isEmpty()) {
-            throw new AssertionError(
-                    "The final state differs from that of the run without faults:\n  "
-                            + String.join("\n  ", differences));
+        if (failure != null) {
+            if (!outcome.diagnostics().isEmpty()) {
+                failure.addSuppressed(new ClusterDiagnostics(outcome.diagnostics()));
+            }
+            throw failure;
         }
-        return new Outcome(state, run.injectionPoints());
     }
 
-    private AssertionError explain(InjectionPoint fault, Throwable failure) {
+    private Throwable notInjected(InjectionPoint fault) throws Throwable {
+        var problem = "the write did not occur in this run: " + fault.id();
+        return settings.replay == null
+                ? new TestAbortedException(problem)
+                : new AssertionError(
+                        problem
+                                + "\nThe faults are:\n  "
+                                + reference().injectionPoints().stream()
+                                        .map(InjectionPoint::id)
+                                        .collect(Collectors.joining("\n  ")));
+    }
+
+    private AssertionError explain(
+            InjectionPoint fault, ExplorationBackend.Outcome outcome, String remark) {
         var replay =
                 ClusterDiagnostics.isGradle()
                         ? "add .replay(\"%s\") to the exploration".formatted(fault.id())
                         : "mvn test -Dtest='%s#%s' -Dkaptan.replay=%s"
                                 .formatted(testClass, testMethod, fault.id());
-        var problem = describe(failure);
         return new AssertionError(
-                "Fault: %s\n%s\nTo replay: %s".formatted(fault.description(), problem, replay),
-                failure);
+                "Fault: %s\n%s%s\nTo replay: %s"
+                        .formatted(fault.description(), outcome.problem(), remark, replay),
+                outcome.cause());
     }
 
-    private static AssertionError notDeterministic(Throwable failure) {
-        return new AssertionError(
-                "The test is not deterministic: it passed once, and then failed although no fault"
-                        + " was injected. Wait for the outcome in the test, or exclude fields with"
-                        + " ignoring(kind, path).\n"
-                        + describe(failure),
-                failure);
-    }
+    /** A new cluster, on which the setup steps have run. */
+    private final class Run implements ExploredTest {
 
-    private static String describe(Throwable failure) {
-        return failure instanceof AssertionError
-                ? String.valueOf(failure.getMessage())
-                : "The test failed: " + failure;
+        private final Kaptan cluster = Kaptan.start(settings.options);
+        private final ClusterRule redirection = DefaultClientConfig.attach(cluster);
+        private final ExploredCluster explored;
+        private final long start;
+
+        Run() {
+            try {
+                explored = cluster.backend.forExploration();
+                for (var step : settings.setup) {
+                    step.run(cluster);
+                }
+                start = cluster.backend.timelinePosition();
+            } catch (RuntimeException | Error failure) {
+                close();
+                throw failure;
+            } catch (Throwable failure) {
+                close();
+                throw new IllegalStateException("the setup of a run failed: " + failure, failure);
+            }
+        }
+
+        @Override
+        public ExploredCluster cluster() {
+            return explored;
+        }
+
+        @Override
+        public Registration startOperator(String url) {
+            var connection = new ClusterConnection(cluster, "operator", url, "default");
+            try {
+                var operator =
+                        DefaultClientConfig.withUrl(url, () -> settings.operator.start(connection));
+                return () -> stop(operator);
+            } catch (Exception e) {
+                throw new IllegalStateException("the operator did not start: " + e, e);
+            }
+        }
+
+        private static void stop(AutoCloseable operator) {
+            try {
+                operator.close();
+            } catch (Exception e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public void test() throws Throwable {
+            test.run(cluster);
+        }
+
+        @Override
+        public String diagnostics(@Nullable String fault) {
+            var name = testClass + "." + testMethod + (fault == null ? "" : "." + fault);
+            return String.valueOf(
+                    ClusterDiagnostics.of(cluster, "default", start, name).getMessage());
+        }
+
+        @Override
+        public void close() {
+            try (cluster) {
+                redirection.close();
+            }
+        }
     }
 }

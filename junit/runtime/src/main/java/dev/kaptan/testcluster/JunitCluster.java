@@ -8,13 +8,11 @@ import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.timeline.TimelineRenderer;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ContainerRule;
+import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.FaultRegistration;
 import dev.kaptan.junit.internal.FaultSpec;
 import dev.kaptan.junit.internal.ManifestText;
-import dev.kaptan.junit.internal.OperatorRun;
 import dev.kaptan.junit.internal.Registration;
-import dev.kaptan.junit.internal.RunSettings;
-import dev.kaptan.testcluster.explore.SupervisedRun;
 import dev.kaptan.testcluster.fault.FaultInjector;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
 import dev.kaptan.testcluster.node.ContainerRules;
@@ -27,7 +25,6 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 
 /** A test cluster on a loopback port, with the operations of kaptan-junit's API. */
 final class JunitCluster implements ClusterBackend {
@@ -194,16 +191,8 @@ final class JunitCluster implements ClusterBackend {
     }
 
     @Override
-    public OperatorRun startOperator(
-            Function<String, AutoCloseable> startAtUrl, RunSettings settings) {
-        var parts =
-                new SupervisedRun.Cluster(
-                        cluster.gateway(),
-                        cluster.store(),
-                        cluster.timeline(),
-                        () -> cluster.busy().isEmpty(),
-                        this::url);
-        return new SupervisedRun(parts, startAtUrl, settings);
+    public ExploredTest.ExploredCluster forExploration() {
+        return new JunitExploration.Cluster(cluster, this::url);
     }
 
     @Override

@@ -7,6 +7,9 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
+import dev.kaptan.junit.internal.ExplorationBackend;
+import dev.kaptan.junit.internal.ExploredTest;
+import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.testcluster.node.ContainerRules;
 
 import java.util.Set;
@@ -40,6 +43,11 @@ public final class JunitClusterProvider implements ClusterProvider {
             listener.close();
             throw failure;
         }
+    }
+
+    @Override
+    public ExplorationBackend explore(ExploredTest.Factory tests, RunSettings settings) {
+        return new JunitExploration(tests, settings);
     }
 
     @Override

@@ -8,12 +8,11 @@ import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ContainerRule;
+import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.FaultRegistration;
 import dev.kaptan.junit.internal.FaultSpec;
 import dev.kaptan.junit.internal.ManifestText;
-import dev.kaptan.junit.internal.OperatorRun;
 import dev.kaptan.junit.internal.Registration;
-import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.testcluster.http.RemoteServer;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
 import dev.kaptan.testcluster.report.ClusterReport;
@@ -37,7 +36,6 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * A cluster in a container, behind a loopback port whose URL is the only credential. Its clients
@@ -202,8 +200,7 @@ final class RemoteCluster implements ClusterBackend {
     }
 
     @Override
-    public OperatorRun startOperator(
-            Function<String, AutoCloseable> startAtUrl, RunSettings settings) {
+    public ExploredTest.ExploredCluster forExploration() {
         throw unsupported("Exploration");
     }
 

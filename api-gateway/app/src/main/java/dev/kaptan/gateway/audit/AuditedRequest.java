@@ -2,6 +2,7 @@ package dev.kaptan.gateway.audit;
 
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.BodyInspector;
 import dev.kaptan.api.engine.server.exchange.AuditRecorder;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.Status;
@@ -76,7 +77,7 @@ final class AuditedRequest implements AuditRecorder {
         if (body.length == 0 || !requestInfo.info().resourceRequest() || !creates && !kept) {
             return;
         }
-        JsonNode object = AuditBodyDecoder.decode(body, contentType, requestInfo.info(), false);
+        JsonNode object = BodyInspector.request(body, contentType, requestInfo.info());
         if (object == null) {
             return;
         }

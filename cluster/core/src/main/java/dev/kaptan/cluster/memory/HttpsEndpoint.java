@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A loopback port with a CA of its own, which lives as long as the cluster. */
-final class HttpsEndpoint implements AutoCloseable {
+public final class HttpsEndpoint implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -38,7 +38,7 @@ final class HttpsEndpoint implements AutoCloseable {
      * @param handler returns the handler for clients whose certificates the argument verifies
      * @throws UncheckedIOException if the port is in use
      */
-    HttpsEndpoint(int port, Function<CertificateAuthenticator, RequestHandler> handler) {
+    public HttpsEndpoint(int port, Function<CertificateAuthenticator, RequestHandler> handler) {
         var now = Instant.now();
         var keys = CertificateAuthority.signingKey();
         authority =
@@ -63,30 +63,41 @@ final class HttpsEndpoint implements AutoCloseable {
     }
 
     /** An RSA key takes up to a second, so the clusters of a JVM each certify the same one. */
-    private static final class AdministratorKey {
+    private static final class ClientKey {
         static final KeyPair PAIR = CertificateAuthority.newKeyPair(CertificateProfile.KeyType.RSA);
     }
 
     /** Returns a kubeconfig with a client certificate of the administrator. */
     synchronized String kubeconfig() {
         if (kubeconfig == null) {
-            var user = InMemoryApiServer.ADMINISTRATOR.name();
-            var client =
-                    authority.issue(
-                            CertificateProfile.client(user, User.MASTERS_GROUP),
-                            AdministratorKey.PAIR,
-                            Instant.now());
             kubeconfig =
-                    new Kubeconfig(
-                                    "kaptan",
-                                    listener.url(),
-                                    PemEncoder.of(authority.certificate()),
-                                    user,
-                                    PemEncoder.of(client.certificate()),
-                                    PemEncoder.of(client.key()))
-                            .render();
+                    kubeconfig(
+                            CertificateProfile.client(
+                                    InMemoryApiServer.ADMINISTRATOR.name(), User.MASTERS_GROUP),
+                            "default");
         }
         return kubeconfig;
+    }
+
+    /** Returns a kubeconfig with a new client certificate. */
+    public String kubeconfig(CertificateProfile user, String namespace) {
+        var client = authority.issue(user, ClientKey.PAIR, Instant.now());
+        return new Kubeconfig(
+                        "kaptan",
+                        listener.url(),
+                        PemEncoder.of(authority.certificate()),
+                        user.commonName(),
+                        PemEncoder.of(client.certificate()),
+                        PemEncoder.of(client.key()))
+                .render(namespace);
+    }
+
+    public int port() {
+        return listener.port();
+    }
+
+    public CertificateAuthority authority() {
+        return authority;
     }
 
     @Override

@@ -17,6 +17,11 @@ public record Kubeconfig(
         String keyPem) {
 
     public String render() {
+        return render("default");
+    }
+
+    /** Returns the YAML, with a namespace in its context. */
+    public String render(String namespace) {
         return """
         apiVersion: v1
         kind: Config
@@ -31,7 +36,7 @@ public record Kubeconfig(
             context:
               cluster: %1$s
               user: %4$s
-            namespace: default
+              namespace: "%7$s"
         users:
           - name: %4$s
             user:
@@ -44,7 +49,8 @@ public record Kubeconfig(
                         base64(authorityPem),
                         user,
                         base64(certPem),
-                        base64(keyPem));
+                        base64(keyPem),
+                        namespace);
     }
 
     private static String base64(String text) {

@@ -11,6 +11,9 @@ import dev.kaptan.plugin.authentication.User;
  */
 public record Caller(String name, Role role, User user, RequestInterceptor interceptor) {
 
+    /** The name of the operator in an exploration. */
+    public static final String OPERATOR = "operator";
+
     public enum Role {
         /** Code of the user. Only its requests are intercepted. */
         CLIENT,

@@ -1,8 +1,8 @@
 package dev.kaptan.exploration.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.BodyInspector;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.timeline.Author;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -10,6 +10,7 @@ import dev.kaptan.plugin.authorization.RequestInfo;
 import tools.jackson.databind.JsonNode;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * An authenticated request of a test's client.
@@ -22,12 +23,23 @@ public record ClientRequest(Caller caller, ApiRequest request, Author author) {
     private static final Set<String> WRITE_VERBS =
             Set.of("create", "update", "patch", "delete", "deletecollection");
 
+    /** Resources whose writes are not stored, or not recorded. */
+    private static final Pattern UNRECORDED =
+            Pattern.compile("events|leases|.*reviews|.*/(token|exec|attach|portforward|proxy)");
+
     public RequestInfo info() {
         return request.info();
     }
 
     public boolean isWrite() {
         return info().resourceRequest() && WRITE_VERBS.contains(info().verb());
+    }
+
+    /** Returns whether this is a write that the timeline records if it changes anything. */
+    boolean changesObject() {
+        return isWrite()
+                && !UNRECORDED.matcher(resource()).matches()
+                && request.query().all("dryRun").isEmpty();
     }
 
     /** Returns the object's name. For a creation, it is the body's name or generateName. */
@@ -40,11 +52,13 @@ public record ClientRequest(Caller caller, ApiRequest request, Author author) {
         return name.isEmpty() ? Json.text(metadata, "generateName") : name;
     }
 
-    /** Returns the body, or an empty object if it is not JSON. */
+    /** Returns the body, or an empty object if it cannot be decoded. */
     public JsonNode body() {
         try {
-            return Json.parse(request.body().read());
-        } catch (MalformedBodyException | ApiException notJson) {
+            var decoded =
+                    BodyInspector.request(request.body().read(), request.contentType(), info());
+            return decoded == null ? Json.object() : decoded;
+        } catch (ApiException tooLarge) {
             return Json.object();
         }
     }

@@ -3,7 +3,6 @@ package dev.kaptan.exploration.gateway;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.model.status.ApiException;
@@ -11,17 +10,28 @@ import dev.kaptan.exploration.timeline.Author;
 import dev.kaptan.exploration.timeline.RecordingStore;
 import dev.kaptan.exploration.timeline.Timeline;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Decorates the handler chain with a test's interceptors and its timeline. Thread-safe. */
 public final class ClusterGateway {
 
+    /** Ends the note about a write that left its object as it was. */
+    public static final String UNCHANGED = " changed nothing";
+
     private static final String CONTROLLER_PREFIX = "system:serviceaccount:kube-system:";
+
+    /** The messages of RBAC, as opposed to those of admission. */
+    private static final Pattern DENIAL =
+            Pattern.compile("User \"[^\"]*\" cannot |is attempting to grant RBAC permissions");
 
     private final Supplier<InMemoryApiServer> server;
     private final RecordingStore store;
@@ -29,6 +39,7 @@ public final class ClusterGateway {
     private final Consumer<ApiRequest> preparation;
     private final OpenWatches watches = new OpenWatches();
     private final List<RequestInterceptor> interceptors = new CopyOnWriteArrayList<>();
+    private volatile @Nullable BiConsumer<ClientRequest, ApiException> denials;
 
     /**
      * @param preparation runs before each request that is not from a component
@@ -51,6 +62,11 @@ public final class ClusterGateway {
     /** Adds an interceptor for all clients, after those that were added earlier. */
     public void add(RequestInterceptor interceptor) {
         interceptors.add(interceptor);
+    }
+
+    /** Reports the requests that RBAC denies, and then executes them for the administrator. */
+    public void overrideDenials(BiConsumer<ClientRequest, ApiException> listener) {
+        denials = listener;
     }
 
     /** Returns the decorator for a caller's requests. */
@@ -95,7 +111,10 @@ public final class ClusterGateway {
                     .intercept(request, () -> proceed(request, next + 1, server));
         }
         try {
-            var response = store.as(request.author(), server);
+            var response = store.as(request.author(), () -> execute(request, server));
+            if (request.changesObject() && !request.author().hasWritten()) {
+                timeline.note(request.caller().name(), request + UNCHANGED);
+            }
             return response instanceof ApiResponse.Watch watch
                     ? new ApiResponse.Watch(watch.contentType(), watches.open(request, watch))
                     : response;
@@ -110,15 +129,56 @@ public final class ClusterGateway {
         }
     }
 
+    private ApiResponse execute(ClientRequest client, Supplier<ApiResponse> authorized) {
+        try {
+            return authorized.get();
+        } catch (ApiException rejection) {
+            var listener = denials;
+            if (listener == null
+                    || rejection.code() != HttpURLConnection.HTTP_FORBIDDEN
+                    || !DENIAL.matcher(String.valueOf(rejection.getMessage())).find()) {
+                throw rejection;
+            }
+            listener.accept(client, rejection);
+            var request = client.request();
+            return server.get()
+                    .serve(
+                            new ApiRequest(
+                                    request.method(),
+                                    request.info(),
+                                    request.query(),
+                                    request.accept(),
+                                    request.contentType(),
+                                    request.userAgent(),
+                                    InMemoryApiServer.ADMINISTRATOR,
+                                    request.body()));
+        }
+    }
+
     /**
-     * Sends a JSON request on behalf of the JUnit extension.
+     * Sends a JSON request for the cluster's own setup. It starts no components.
      *
      * @throws ApiException if it fails
      */
     public void send(String method, String path, String contentType, String json) {
-        var verb = RequestInfoFactory.parse(method, path, QueryParameters.NONE).verb();
-        store.as(
-                new Author("kaptan", false, verb),
-                () -> server.get().send(method, path, contentType, json));
+        send(
+                "kaptan",
+                InMemoryApiServer.request(method, path, QueryParameters.NONE, contentType, json));
+    }
+
+    /**
+     * Sends the request of a client that is never intercepted.
+     *
+     * @throws ApiException if it fails
+     */
+    public ApiResponse call(String client, ApiRequest request) {
+        preparation.accept(request);
+        return send(client, request);
+    }
+
+    private ApiResponse send(String client, ApiRequest request) {
+        return store.as(
+                new Author(client, false, request.info().verb()),
+                () -> server.get().serve(request));
     }
 }

@@ -18,8 +18,20 @@ public sealed interface TimelineEntry {
 
     Instant time();
 
-    /** A rejected write or an injected fault. */
-    record Note(Instant time, String client, String text) implements TimelineEntry {}
+    /** Returns the name of the client or component. */
+    String client();
+
+    /** Returns a line without values and generated names, which is equal for repetitions. */
+    String summary();
+
+    /** A write that was rejected or changed nothing, or an injected fault. */
+    record Note(Instant time, String client, String text) implements TimelineEntry {
+
+        @Override
+        public String summary() {
+            return client + ": " + text;
+        }
+    }
 
     /**
      * A change to a stored object.
@@ -35,6 +47,23 @@ public sealed interface TimelineEntry {
             byte @Nullable [] before,
             byte @Nullable [] after)
             implements TimelineEntry {
+
+        @Override
+        public String client() {
+            return author.name();
+        }
+
+        @Override
+        public String summary() {
+            var object = object();
+            var prefix = Json.text(object, "metadata", "generateName");
+            var target =
+                    prefix.isEmpty()
+                            ? ObjectFields.describe(object)
+                            : Json.text(object, "kind") + " " + prefix + "*";
+            var paths = before == null || after == null ? "" : " " + changes().keySet();
+            return client() + ": " + author.verb() + " " + target + paths;
+        }
 
         /** Returns the newest state of the object. */
         public ObjectNode object() {

@@ -66,12 +66,21 @@ public final class TimelineRenderer {
     }
 
     public static String html(List<TimelineEntry> entries, String title) {
-        var rows =
-                entries.stream()
-                        .map(TimelineRow::of)
-                        .map(TimelineRenderer::html)
-                        .collect(Collectors.joining("\n"));
-        return template().replace("$title", escape(title)).replace("$rows", rows);
+        return page(title, rows(entries));
+    }
+
+    /** Returns a page with the styles and the filter that {@link #rows} needs. */
+    public static String page(String title, String bodyHtml) {
+        var parts = template().split("\\$body", -1);
+        return parts[0].replace("$title", escape(title)) + bodyHtml + parts[1];
+    }
+
+    /** Returns one HTML element for each entry. */
+    public static String rows(List<TimelineEntry> entries) {
+        return entries.stream()
+                .map(TimelineRow::of)
+                .map(TimelineRenderer::html)
+                .collect(Collectors.joining("\n"));
     }
 
     private static String html(TimelineRow row) {
@@ -91,7 +100,8 @@ public final class TimelineRenderer {
                         details);
     }
 
-    private static String escape(String text) {
+    /** Escapes text for HTML and XML. */
+    public static String escape(String text) {
         return StringUtil.sanitizeXmlString(text);
     }
 

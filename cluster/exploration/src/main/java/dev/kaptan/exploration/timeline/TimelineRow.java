@@ -4,6 +4,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A timeline entry, prepared for display.
@@ -32,17 +33,20 @@ record TimelineRow(
                                     + ObjectFields.describe(write.object())
                                     + (write.after() == null ? ", which is now gone" : ""),
                             write.changes().entrySet().stream()
-                                    .map(each -> line(each.getKey(), each.getValue()))
+                                    .flatMap(each -> lines(each.getKey(), each.getValue()))
                                     .toList());
         };
     }
 
-    private static String line(String path, TimelineEntry.FieldChange change) {
-        if (change.before() == null) {
-            return "+ " + path + ": " + change.after();
+    private static Stream<String> lines(String path, TimelineEntry.FieldChange change) {
+        var before = change.before();
+        var after = change.after();
+        if (before == null || after == null) {
+            return Stream.of(
+                    before == null ? "+ " + path + ": " + after : "- " + path + ": " + before);
         }
-        return change.after() == null
-                ? "- " + path + ": " + change.before()
-                : "~ " + path + ": " + change.before() + " -> " + change.after();
+        return TextDiff.isShort(before, after)
+                ? Stream.of("~ " + path + ": " + before + " -> " + after)
+                : Stream.concat(Stream.of("~ " + path + ":"), TextDiff.of(before, after).stream());
     }
 }

@@ -6,7 +6,6 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 
 /** A running cluster. {@code dev.kaptan.junit.Kaptan} documents the methods that it exposes. */
 public interface ClusterBackend extends Registration {
@@ -56,6 +55,6 @@ public interface ClusterBackend extends Registration {
 
     String timelineHtml(long from, String title);
 
-    /** Starts an operator, and injects the fault of the settings when its write occurs. */
-    OperatorRun startOperator(Function<String, AutoCloseable> startAtUrl, RunSettings settings);
+    /** Returns this cluster for {@link ExploredTest#cluster}. */
+    ExploredTest.ExploredCluster forExploration();
 }

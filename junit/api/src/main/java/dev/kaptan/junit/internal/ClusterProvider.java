@@ -15,6 +15,13 @@ public interface ClusterProvider {
      */
     ClusterBackend start(int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion);
 
+    /**
+     * Begins an exploration.
+     *
+     * @param tests starts the cluster of a run
+     */
+    ExplorationBackend explore(ExploredTest.Factory tests, RunSettings settings);
+
     /** Returns a backend for a cluster in another process, given its administrator's kubeconfig. */
     ClusterBackend connect(String kubeconfig);
 

@@ -58,9 +58,12 @@ public final class IsolatedRuntime {
     /** Wraps a callback of the test, so that it runs with the current context class loader. */
     @SuppressWarnings("unchecked") // the proxy implements the same interface
     public static <T, R> Function<T, R> callback(Function<T, R> function) {
-        return (Function<T, R>)
-                withContext(
-                        Thread.currentThread().getContextClassLoader(), Function.class, function);
+        return callback(Function.class, function);
+    }
+
+    /** Like {@link #callback(Function)}, for any interface. */
+    public static <T> T callback(Class<T> type, T target) {
+        return type.cast(withContext(Thread.currentThread().getContextClassLoader(), type, target));
     }
 
     /** Wraps an object, and the closeable objects that it returns, in a context class loader. */
@@ -72,10 +75,7 @@ public final class IsolatedRuntime {
                             && Registration.class.isAssignableFrom(method.getReturnType())) {
                         return withContext(loader, method.getReturnType(), result);
                     }
-                    boolean operator = type == Function.class && result instanceof AutoCloseable;
-                    return operator && result != null
-                            ? withContext(loader, AutoCloseable.class, result)
-                            : result;
+                    return result;
                 };
         return Proxy.newProxyInstance(
                 IsolatedRuntime.class.getClassLoader(), new Class<?>[] {type}, handler);

@@ -103,19 +103,44 @@ class ExplorationTest {
     }
 
     @Test
-    void aTestThatIsNotDeterministicIsReportedUnlessTheFieldIsIgnored() {
+    void aValueThatIsNewInEveryRunIsNotCompared() {
         var counter = new AtomicInteger();
         var exploration =
                 writingOnce(() -> "run " + counter.incrementAndGet()).timeout(SHORT).budget(1);
+
         assertThat(explore(exploration))
+                .containsEntry("without faults", Explorations.PASSED)
+                .containsEntry("restart before patch greetings/status ada", Explorations.PASSED);
+    }
+
+    /** Returns an operator whose outcome is wrong in the runs from the given one on, in turn. */
+    private static Exploration failingFrom(int run) {
+        var runs = new AtomicInteger();
+        return writingOnce(() -> runs.get() >= run && (runs.get() - run) % 2 == 0 ? "lost" : "done")
+                .beforeEachRun(cluster -> runs.incrementAndGet())
+                .timeout(SHORT)
+                .budget(1);
+    }
+
+    @Test
+    void anOutcomeThatVariesIsReportedUnlessTheFieldIsIgnored() {
+        assertThat(explore(failingFrom(2)))
                 .hasSize(1)
                 .extractingByKey("without faults")
                 .asString()
-                .contains(
-                        "The test is not deterministic",
-                        "status.text: expected \"run 1\", found \"run 2\"");
-        assertThat(explore(exploration.ignoring("Greeting", "status")))
+                .contains("The outcome is not deterministic", "status.text: expected");
+        assertThat(explore(failingFrom(2).ignoring("Greeting", "status")))
                 .containsEntry("without faults", Explorations.PASSED);
+    }
+
+    @Test
+    void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
+        assertThat(explore(failingFrom(3)))
+                .containsEntry("without faults", Explorations.PASSED)
+                .extractingByKey("restart before patch greetings/status ada")
+                .asString()
+                .contains("The outcome is not deterministic")
+                .doesNotContain("Fault: ");
     }
 
     @Test

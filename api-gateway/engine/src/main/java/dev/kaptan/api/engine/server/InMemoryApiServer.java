@@ -171,17 +171,30 @@ public final class InMemoryApiServer implements AutoCloseable {
      * @throws ApiException if the request fails
      */
     public ApiResponse send(String method, String path, String contentType, String body) {
-        var query = QueryParameters.NONE;
-        return engine.serve(
-                new ApiRequest(
-                        method,
-                        RequestInfoFactory.parse(method, path, query),
-                        query,
-                        "*/*",
-                        contentType,
-                        "",
-                        ADMINISTRATOR,
-                        () -> body.getBytes(StandardCharsets.UTF_8)));
+        return serve(request(method, path, QueryParameters.NONE, contentType, body));
+    }
+
+    /** Returns a request of the administrator, for {@link #serve}. */
+    public static ApiRequest request(
+            String method, String path, QueryParameters query, String contentType, String body) {
+        return new ApiRequest(
+                method,
+                RequestInfoFactory.parse(method, path, query),
+                query,
+                "*/*",
+                contentType,
+                "",
+                ADMINISTRATOR,
+                () -> body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Executes a request without authorizing it.
+     *
+     * @throws ApiException if the request fails
+     */
+    public ApiResponse serve(ApiRequest request) {
+        return engine.serve(request);
     }
 
     @Override

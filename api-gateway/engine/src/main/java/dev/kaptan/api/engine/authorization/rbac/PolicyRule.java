@@ -5,6 +5,7 @@ import dev.kaptan.plugin.authorization.RequestInfo;
 import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -54,6 +55,38 @@ public record PolicyRule(
     public boolean allows(RequestInfo request) {
         return allows(verbs, request.verb())
                 && (request.resourceRequest() ? allowsResource(request) : allowsPath(request));
+    }
+
+    /**
+     * Returns what the rule allows and none of the requests needs, such as {@code get jobs.batch}.
+     */
+    public List<String> unusedBy(Collection<RequestInfo> requests) {
+        var unused = new ArrayList<String>();
+        for (String verb : verbs) {
+            for (String group : apiGroups) {
+                for (String resource : resources) {
+                    var part =
+                            new PolicyRule(
+                                    List.of(verb),
+                                    List.of(group),
+                                    List.of(resource),
+                                    resourceNames,
+                                    List.of());
+                    if (requests.stream().noneMatch(part::allows)) {
+                        unused.add(verb + " " + resource + (group.isEmpty() ? "" : "." + group));
+                    }
+                }
+            }
+            for (String path : nonResourceUrls) {
+                var part =
+                        new PolicyRule(
+                                List.of(verb), List.of(), List.of(), List.of(), List.of(path));
+                if (requests.stream().noneMatch(part::allows)) {
+                    unused.add(verb + " " + path);
+                }
+            }
+        }
+        return unused;
     }
 
     private static boolean allows(List<String> allowed, String desired) {

@@ -1,16 +1,17 @@
-package dev.kaptan.testcluster.explore;
+package dev.kaptan.exploration.fault;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.gateway.ClientRequest;
 import dev.kaptan.exploration.gateway.ClusterGateway;
 import dev.kaptan.exploration.gateway.OpenWatches;
 import dev.kaptan.exploration.gateway.RequestInterceptor;
 import dev.kaptan.exploration.gateway.ResponseLostException;
+import dev.kaptan.exploration.state.GeneratedNames;
 import dev.kaptan.exploration.timeline.Timeline;
-import dev.kaptan.junit.internal.InjectionPoint;
-import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
@@ -30,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lists an operator's writes, and injects one fault at one of them. Thread-safe. */
-final class WriteFaultInjector implements RequestInterceptor {
+public final class WriteFaultInjector implements RequestInterceptor {
 
     private static final String TOUCH =
             "{\"metadata\":{\"annotations\":{\"kaptan.dev/conflict\":%s}}}";
@@ -41,11 +42,11 @@ final class WriteFaultInjector implements RequestInterceptor {
     private final ClusterGateway gateway;
     private final Timeline timeline;
     private final GeneratedNames names;
-    private final Runnable restart;
-    private final @Nullable String faultId;
+    private final Effects effects;
+    private final @Nullable Fault fault;
     private final Duration quietPeriod;
     private final Map<List<String>, Integer> occurrences = new ConcurrentHashMap<>();
-    private final List<InjectionPoint> points = new CopyOnWriteArrayList<>();
+    private final List<Fault> points = new CopyOnWriteArrayList<>();
     private final AtomicBoolean injected = new AtomicBoolean();
     private volatile boolean stale;
     private final Set<String> leases = ConcurrentHashMap.newKeySet();
@@ -54,39 +55,58 @@ final class WriteFaultInjector implements RequestInterceptor {
     /** Whether a response was lost and the operator has not reacted yet. */
     private volatile boolean retryExpected;
 
-    WriteFaultInjector(
-            ClusterGateway gateway,
-            Timeline timeline,
-            GeneratedNames names,
-            Runnable restart,
-            RunSettings settings) {
-        this.gateway = gateway;
-        this.timeline = timeline;
-        this.names = names;
-        this.restart = restart;
-        faultId = settings.fault();
-        quietPeriod = settings.quietPeriod();
-        if (faultId != null) {
-            WriteFault.of(faultId);
-        }
+    private volatile boolean armed;
+
+    /** The parts of a fault that the run carries out. */
+    public interface Effects {
+
+        /** Kills the operator, and returns the response for its request. */
+        ApiException restartOperator();
+
+        /** Performs the user's edit or deletion. */
+        void interfere() throws InterruptedException;
     }
 
-    List<InjectionPoint> points() {
+    /**
+     * @param fault null to only list the writes
+     */
+    public WriteFaultInjector(
+            TestCluster cluster,
+            GeneratedNames names,
+            Effects effects,
+            @Nullable Fault fault,
+            Duration quietPeriod) {
+        gateway = cluster.gateway();
+        timeline = cluster.timeline();
+        this.names = names;
+        this.effects = effects;
+        this.fault = fault;
+        this.quietPeriod = quietPeriod;
+    }
+
+    /** Starts to count writes. Earlier ones get no fault. */
+    public void arm() {
+        armed = true;
+    }
+
+    /** Returns the faults that apply to the writes so far, except for the user's, in order. */
+    public List<Fault> points() {
         return List.copyOf(points);
     }
 
-    boolean hasInjected() {
+    /** Returns whether the write of the fault has occurred. */
+    public boolean hasInjected() {
         return injected.get();
     }
 
-    boolean isCacheStale() {
+    public boolean isCacheStale() {
         return stale;
     }
 
     /**
      * Returns whether the operator has made a request within the period, or is about to retry one.
      */
-    boolean isOperatorActive(Duration period) {
+    public boolean isOperatorActive(Duration period) {
         return retryExpected || System.nanoTime() - lastRequestNanos < period.toNanos();
     }
 
@@ -102,11 +122,13 @@ final class WriteFaultInjector implements RequestInterceptor {
                     "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
                             .formatted(request.info().namespace(), request.name()));
         }
+        if (!armed) {
+            return next.proceed();
+        }
         var target = target(request);
         var write = new OperatorWrite(target, occurrences.getOrDefault(target, 0) + 1);
-        var fault = faultId == null || injected.get() ? null : WriteFault.of(faultId);
-        if (fault != null && fault.at(write).id().equals(faultId)) {
-            return inject(fault, write, request, next);
+        if (fault != null && !injected.get() && fault.type().at(write).id().equals(fault.id())) {
+            return inject(fault.type(), write, request, next);
         }
         var applicable =
                 Stream.of(WriteFault.values()).filter(each -> isApplicable(each, request)).toList();
@@ -125,7 +147,7 @@ final class WriteFaultInjector implements RequestInterceptor {
 
     private List<String> target(ClientRequest request) {
         var namespace = request.info().insideNamespace() ? request.info().namespace() : "default";
-        var name = names.mask(request.name(), "");
+        var name = names.stable(request.name());
         return List.of(
                 request.info().verb(),
                 request.resource(),
@@ -135,6 +157,7 @@ final class WriteFaultInjector implements RequestInterceptor {
     private boolean isApplicable(WriteFault fault, ClientRequest request) {
         return switch (fault) {
             case RESTART_BEFORE, RESTART_AFTER, LOST_RESPONSE -> true;
+            case EDIT_DURING, DELETE_DURING -> false;
             case CONFLICT -> hasPrecondition(request);
             case STALE_CACHE -> !gateway.watches().matching(watchesOf(request)).isEmpty();
         };
@@ -156,7 +179,7 @@ final class WriteFaultInjector implements RequestInterceptor {
 
     private static Predicate<ClientRequest> watchesOf(ClientRequest write) {
         return watch ->
-                watch.caller().name().equals(OperatorProcess.CLIENT)
+                watch.caller().name().equals(Caller.OPERATOR)
                         && watch.info().resource().equals(write.info().resource())
                         && watch.info().apiGroup().equals(write.info().apiGroup());
     }
@@ -170,6 +193,12 @@ final class WriteFaultInjector implements RequestInterceptor {
             case CONFLICT -> {
                 if (claim.getAsBoolean()) {
                     touch(request.info());
+                }
+                yield next.proceed();
+            }
+            case EDIT_DURING, DELETE_DURING -> {
+                if (claim.getAsBoolean()) {
+                    effects.interfere();
                 }
                 yield next.proceed();
             }
@@ -188,16 +217,16 @@ final class WriteFaultInjector implements RequestInterceptor {
         };
     }
 
-    private boolean claim(InjectionPoint point) {
+    private boolean claim(Fault point) {
         boolean first = injected.compareAndSet(false, true);
         if (first) {
-            timeline.note(OperatorProcess.CLIENT, "FAULT: " + point.description());
+            timeline.note(Caller.OPERATOR, "FAULT: " + point.description());
         }
         return first;
     }
 
     /** Saves the next instance from waiting until its predecessor's leadership has expired. */
-    void deleteLeases() {
+    public void deleteLeases() {
         for (var path : leases) {
             try {
                 gateway.send("DELETE", path, "application/json", "{}");
@@ -208,8 +237,7 @@ final class WriteFaultInjector implements RequestInterceptor {
     }
 
     private ApiResponse kill() {
-        restart.run();
-        throw OperatorProcess.killedError();
+        throw effects.restartOperator();
     }
 
     /**
@@ -226,8 +254,7 @@ final class WriteFaultInjector implements RequestInterceptor {
             }
         } catch (ApiException rejected) {
             timeline.note(
-                    OperatorProcess.CLIENT,
-                    "the conflicting write failed: " + rejected.getMessage());
+                    Caller.OPERATOR, "the conflicting write failed: " + rejected.getMessage());
         }
     }
 
@@ -257,7 +284,7 @@ final class WriteFaultInjector implements RequestInterceptor {
                     wait = lastRequestNanos + quietPeriod.toNanos() - System.nanoTime()) {
                 TimeUnit.NANOSECONDS.sleep(wait);
             }
-            timeline.note(OperatorProcess.CLIENT, "the cache catches up");
+            timeline.note(Caller.OPERATOR, "the cache catches up");
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } finally {

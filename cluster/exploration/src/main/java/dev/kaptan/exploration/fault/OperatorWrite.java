@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.explore;
+package dev.kaptan.exploration.fault;
 
 import java.util.List;
 

@@ -1,34 +1,38 @@
-package dev.kaptan.testcluster.explore;
-
-import dev.kaptan.junit.internal.InjectionPoint;
+package dev.kaptan.exploration.fault;
 
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The faults that an exploration injects at a write. */
-enum WriteFault {
+public enum WriteFault {
     RESTART_BEFORE("restart before"),
     RESTART_AFTER("restart after"),
     LOST_RESPONSE("lost response to"),
     CONFLICT("conflict at"),
-    STALE_CACHE("stale cache after");
+    STALE_CACHE("stale cache after"),
+    /**
+     * The user edits a resource after the operator has sent the write, and before it takes effect.
+     */
+    EDIT_DURING("the user's edit during"),
+    /** Like {@link #EDIT_DURING}, with a deletion. */
+    DELETE_DURING("the user's deletion during");
 
-    private final String description;
+    final String description;
 
     WriteFault(String description) {
         this.description = description;
     }
 
-    InjectionPoint at(OperatorWrite write) {
-        return new InjectionPoint(prefix() + write.id(), description + " " + write);
+    Fault at(OperatorWrite write) {
+        return new Fault(this, prefix() + write.id(), description + " " + write);
     }
 
-    private String prefix() {
+    String prefix() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-') + ":";
     }
 
     /**
-     * Returns the fault that an injection point's ID starts with.
+     * Returns the fault that an ID starts with.
      *
      * @throws IllegalArgumentException if there is none
      */

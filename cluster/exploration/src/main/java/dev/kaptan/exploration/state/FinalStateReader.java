@@ -1,17 +1,17 @@
-package dev.kaptan.testcluster.explore;
+package dev.kaptan.exploration.state;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.timeline.ObjectFields;
 import dev.kaptan.exploration.timeline.RecordingStore;
 import dev.kaptan.exploration.timeline.Timeline;
 import dev.kaptan.exploration.timeline.TimelineEntry;
-import dev.kaptan.junit.internal.FinalState;
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,17 +19,37 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the objects that a test and its operator wrote, and masks what differs between runs. */
-final class FinalStateReader {
+/** Reads the objects that a user and the operator wrote, and masks what differs between runs. */
+public final class FinalStateReader {
 
-    private static final Map<Pattern, String> MASKS =
-            Map.of(
-                    Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"), "<uid>",
-                    Pattern.compile(
-                                    "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(:\\d\\d)?(\\.\\d+)?(Z|[+-]\\d\\d:?\\d\\d)?"),
-                            "<time>",
-                    Pattern.compile("\\b(10\\.(96|24[4-7])\\.\\d+|192\\.0\\.2)\\.\\d+\\b"), "<ip>",
-                    Pattern.compile("kube-api-access-\\w{5}"), "kube-api-access-*");
+    private static final String MONTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*";
+
+    /** Times and dates as RFC 3339, RFC 1123, Go and Java print them, and Unix times. */
+    private static final Pattern TIME =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "(\\d{4}[-/]\\d\\d[-/]\\d\\d[T"
+                                + " _])?(?<![\\d:])\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]\\d\\d:?\\d\\d)?",
+                            "\\d{4}[-/]\\d\\d[-/]\\d\\d([T ]\\d\\d:\\d\\dZ?)?",
+                            "\\b((Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?(\\d\\d? "
+                                    + MONTH
+                                    + "|"
+                                    + MONTH
+                                    + " +\\d\\d?)\\b",
+                            "\\bm=\\+\\d+\\.\\d+",
+                            "\\b(1[7-9]|2[01])\\d{8}(\\d{3}){0,3}\\b"));
+
+    private static final List<Map.Entry<Pattern, String>> MASKS =
+            List.of(
+                    Map.entry(
+                            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"),
+                            "<uid>"),
+                    Map.entry(TIME, "<time>"),
+                    Map.entry(
+                            Pattern.compile("\\b(10\\.(96|24[4-7])\\.\\d+|192\\.0\\.2)\\.\\d+\\b"),
+                            "<ip>"),
+                    Map.entry(Pattern.compile("kube-api-access-\\w{5}"), "kube-api-access-*"));
 
     /**
      * Allocated ports, copied resourceVersions, and the Java Operator SDK's note on its own writes.
@@ -43,7 +63,10 @@ final class FinalStateReader {
     private final GeneratedNames names;
     private final Map<String, List<String>> ignoredFields;
 
-    FinalStateReader(
+    /**
+     * @param ignoredFields dotted paths by kind
+     */
+    public FinalStateReader(
             RecordingStore store,
             Timeline timeline,
             GeneratedNames names,
@@ -54,23 +77,47 @@ final class FinalStateReader {
         this.ignoredFields = ignoredFields;
     }
 
-    FinalState read() {
+    /** Returns whether a field is never compared. */
+    public static boolean isVolatile(String path) {
+        return VOLATILE_FIELD.matcher(path).matches();
+    }
+
+    public FinalState read() {
         var writesByKey =
                 timeline.since(0).stream()
                         .filter(TimelineEntry.Write.class::isInstance)
                         .map(TimelineEntry.Write.class::cast)
-                        .collect(Collectors.groupingBy(TimelineEntry.Write::key));
-        var objects = new HashMap<String, List<FinalState.ObjectState>>();
-        writesByKey.forEach((key, writes) -> {
+                        .collect(
+                                Collectors.groupingBy(
+                                        TimelineEntry.Write::key,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        var objects = new ArrayList<ObjectState>();
+        writesByKey.forEach((key, all) -> {
             var entry = store.get(key);
+            var writes = sinceCreation(all);
             if (entry != null && writes.stream().anyMatch(write -> !write.author().isComponent())) {
                 var object = Json.parseObject(entry.value());
-                objects.computeIfAbsent(
-                                mask(ObjectFields.describe(object)), any -> new ArrayList<>())
-                        .add(new FinalState.ObjectState(fields(object), ignored(object, writes)));
+                var first = writes.getFirst();
+                objects.add(
+                        new ObjectState(
+                                mask(ObjectFields.describe(object)),
+                                fields(object),
+                                ignored(object, writes),
+                                first.before() == null ? first.client() : "",
+                                object));
             }
         });
         return new FinalState(objects);
+    }
+
+    /** Drops the writes to earlier objects of the same name. */
+    private static List<TimelineEntry.Write> sinceCreation(List<TimelineEntry.Write> writes) {
+        int first = writes.size() - 1;
+        while (first > 0 && writes.get(first).before() != null) {
+            first--;
+        }
+        return writes.subList(first, writes.size());
     }
 
     private Map<String, String> fields(ObjectNode object) {
@@ -84,7 +131,7 @@ final class FinalStateReader {
                                 value.equals(generation)
                                         ? "the current generation"
                                         : "an old generation");
-                    } else if (!VOLATILE_FIELD.matcher(path).matches()) {
+                    } else if (!isVolatile(path)) {
                         // Items with generated names share a path, so their values are combined in
                         // order.
                         fields.merge(
@@ -114,8 +161,8 @@ final class FinalStateReader {
     }
 
     private String mask(String text) {
-        var masked = names.mask(text, "*");
-        for (var each : MASKS.entrySet()) {
+        var masked = names.mask(text);
+        for (var each : MASKS) {
             masked = each.getKey().matcher(masked).replaceAll(each.getValue());
         }
         return masked;

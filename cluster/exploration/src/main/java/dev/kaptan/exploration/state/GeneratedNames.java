@@ -1,4 +1,4 @@
-package dev.kaptan.testcluster.explore;
+package dev.kaptan.exploration.state;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.timeline.Timeline;
@@ -11,29 +11,39 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The names that the API server generated in a run, with their prefixes. Thread-safe. */
-final class GeneratedNames {
+/** The names with a random part in a run. Thread-safe. */
+public final class GeneratedNames {
 
     private final Timeline timeline;
-    private final Map<String, String> prefixes =
+    private final Variation variation;
+
+    /** The masked form of each name. A name that contains another one is replaced first. */
+    private final Map<String, String> masked =
             new TreeMap<>(
                     Comparator.comparingInt(String::length)
                             .reversed()
                             .thenComparing(Comparator.naturalOrder()));
+
     private long position;
 
-    GeneratedNames(Timeline timeline) {
+    public GeneratedNames(Timeline timeline, Variation variation) {
         this.timeline = timeline;
+        this.variation = variation;
     }
 
-    /** Replaces the random suffix of every generated name in a text. */
-    synchronized String mask(String text, String replacement) {
+    /** Returns the name of an object, which need not exist yet, without its random part. */
+    public String stable(String name) {
+        return variation.withoutRandomParts(mask(name)).replace("*", "");
+    }
+
+    /** Replaces the random part of every name in a text by an asterisk. */
+    synchronized String mask(String text) {
         readNewCreations();
-        var masked = text;
-        for (var each : prefixes.entrySet()) {
-            masked = masked.replace(each.getKey(), each.getValue() + replacement);
+        var result = text;
+        for (var each : masked.entrySet()) {
+            result = result.replace(each.getKey(), each.getValue());
         }
-        return masked;
+        return result;
     }
 
     private void readNewCreations() {
@@ -54,7 +64,9 @@ final class GeneratedNames {
         var prefix = Json.text(metadata, "generateName");
         var name = Json.text(metadata, "name");
         if (!prefix.isEmpty() && !name.matches(Pattern.quote(prefix) + "\\d{1,4}")) {
-            prefixes.put(name, prefix);
+            masked.put(name, prefix + "*");
+        } else if (!variation.withoutRandomParts(name).equals(name)) {
+            masked.put(name, variation.withoutRandomParts(name));
         }
     }
 }

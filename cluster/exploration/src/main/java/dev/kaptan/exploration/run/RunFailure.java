@@ -1,0 +1,54 @@
+package dev.kaptan.exploration.run;
+
+import dev.kaptan.api.model.status.ApiException;
+
+import org.jspecify.annotations.Nullable;
+
+/** Ends a run before it has a final state. */
+public final class RunFailure extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Why a run ended. */
+    public enum Reason {
+        DOES_NOT_START,
+        EXITS,
+        FLOODS,
+        NEVER_SETTLES,
+        /** The API server has rejected a request of the scenario. */
+        REJECTED,
+        TEST_FAILS,
+        /** An earlier step of the scenario did not end as it does in other runs. */
+        DIVERGES
+    }
+
+    private final Reason reason;
+
+    public RunFailure(Reason reason, String message) {
+        this(reason, message, null);
+    }
+
+    public RunFailure(Reason reason, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+
+    static RunFailure of(Throwable thrown) {
+        return switch (thrown) {
+            case RunFailure failure -> failure;
+            case ApiException rejection ->
+                    new RunFailure(
+                            Reason.REJECTED,
+                            "The API server rejected the user's request: " + rejection.getMessage(),
+                            rejection);
+            case AssertionError failure ->
+                    new RunFailure(
+                            Reason.TEST_FAILS, String.valueOf(failure.getMessage()), failure);
+            default -> new RunFailure(Reason.TEST_FAILS, "The test failed: " + thrown, thrown);
+        };
+    }
+}

@@ -1,0 +1,38 @@
+package dev.kaptan.exploration.run;
+
+import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.exploration.fault.Fault;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.plugin.authentication.User;
+
+import org.jspecify.annotations.Nullable;
+
+/** The cluster of one run, set up for an operator that has not started yet. */
+public interface Testbed extends AutoCloseable {
+
+    TestCluster cluster();
+
+    /** Returns the identity of the operator. */
+    User operatorUser();
+
+    /** Returns an instance of the operator that will connect as the given caller. */
+    OperatorInstance newOperator(Caller caller);
+
+    /**
+     * Runs the user's own test.
+     *
+     * @param healthCheck throws if the test should be given up
+     * @throws Throwable if the test fails
+     */
+    void test(Runnable healthCheck) throws Throwable;
+
+    /**
+     * Returns what helps to understand the run, such as the operator's last output.
+     *
+     * @param failed whether the run has ended with a problem
+     */
+    String diagnostics(@Nullable Fault fault, boolean failed);
+
+    @Override
+    void close();
+}
