@@ -65,6 +65,7 @@ public final class KaptanCommand implements Runnable {
                     SecretsCommand.class,
                     CertificatesCommand.class,
                     EnvtestCommand.class,
+                    ExploreCommand.class,
                     CompletionCommand.class,
                     VersionCommand.class,
                     HelpCommand.class,

@@ -56,6 +56,7 @@ class DurableFilesRuleTest {
                     entry("HelperContainerHostAccess", SCRATCH),
                     entry("RemoteCluster", SCRATCH),
                     entry("RuntimeClassLoader", SCRATCH),
+                    entry("Sandbox", SCRATCH),
                     entry("SeccompProfileFiles", SCRATCH),
                     entry("ManifestsOptionHandler", RUNTIME),
                     entry("PauseMarker", RUNTIME),

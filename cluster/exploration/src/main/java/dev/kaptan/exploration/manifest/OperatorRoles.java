@@ -1,0 +1,120 @@
+package dev.kaptan.exploration.manifest;
+
+import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The roles that an operator ships, bound to its ServiceAccount in the namespace of the run.
+ *
+ * @param user the administrator if there are no roles
+ * @param objects the roles and bindings
+ * @param rules the rules of the roles that are bound to the operator
+ */
+public record OperatorRoles(User user, List<Manifest> objects, List<PolicyRule> rules) {
+
+    static final OperatorRoles NONE =
+            new OperatorRoles(InMemoryApiServer.ADMINISTRATOR, List.of(), List.of());
+
+    private static final String GROUP = "rbac.authorization.k8s.io";
+
+    /**
+     * The operator is the ServiceAccount with the most bindings. Without any, it gets all roles.
+     *
+     * @throws IllegalArgumentException if there is no role
+     */
+    static OperatorRoles of(List<Manifest> manifests, String namespace) {
+        var roles =
+                manifests.stream().filter(each -> each.kind().matches("(Cluster)?Role")).toList();
+        if (roles.isEmpty()) {
+            throw new IllegalArgumentException("--rbac has no Role or ClusterRole");
+        }
+        var given =
+                manifests.stream()
+                        .filter(each -> each.kind().matches("(Cluster)?RoleBinding"))
+                        .toList();
+        var account =
+                given.stream()
+                        .flatMap(OperatorRoles::serviceAccounts)
+                        .collect(
+                                Collectors.groupingBy(
+                                        name -> name, LinkedHashMap::new, Collectors.counting()))
+                        .entrySet()
+                        .stream()
+                        .max(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .orElse(null);
+        var name = Objects.requireNonNullElse(account, "operator");
+        var bindings =
+                (account == null
+                                ? roles.stream().map(OperatorRoles::bindingOf)
+                                : given.stream()
+                                        .filter(each ->
+                                                serviceAccounts(each).anyMatch(account::equals)))
+                        .map(each ->
+                                each.with(binding ->
+                                        binding.putArray("subjects")
+                                                .addObject()
+                                                .put("kind", "ServiceAccount")
+                                                .put("name", name)
+                                                .put("namespace", namespace)))
+                        .toList();
+        var rules =
+                roles.stream()
+                        .filter(role -> bindings.stream().anyMatch(each -> binds(each, role)))
+                        .flatMap(role -> PolicyRule.all(role.object()).stream())
+                        .toList();
+        var user =
+                User.of(
+                        "system:serviceaccount:" + namespace + ":" + name,
+                        "system:serviceaccounts",
+                        "system:serviceaccounts:" + namespace,
+                        User.AUTHENTICATED_GROUP);
+        var objects =
+                Stream.concat(roles.stream(), bindings.stream())
+                        .flatMap(each -> placed(each, namespace))
+                        .toList();
+        return new OperatorRoles(user, objects, rules);
+    }
+
+    private static Stream<String> serviceAccounts(Manifest binding) {
+        return Json.objectsAt(binding.object(), "subjects").stream()
+                .filter(each -> Json.text(each, "kind").equals("ServiceAccount"))
+                .map(each -> Json.text(each, "name"));
+    }
+
+    private static Manifest bindingOf(Manifest role) {
+        var binding =
+                Json.object().put("apiVersion", GROUP + "/v1").put("kind", role.kind() + "Binding");
+        binding.set("metadata", role.object().path("metadata"));
+        binding.putObject("roleRef")
+                .put("apiGroup", GROUP)
+                .put("kind", role.kind())
+                .put("name", role.name());
+        return new Manifest(role.file(), binding);
+    }
+
+    private static boolean binds(Manifest binding, Manifest role) {
+        return Json.text(binding.object(), "roleRef", "kind").equals(role.kind())
+                && Json.text(binding.object(), "roleRef", "name").equals(role.name());
+    }
+
+    /** A Role applies where it says, and in the operator's namespace. */
+    private static Stream<Manifest> placed(Manifest manifest, String namespace) {
+        var namespaces =
+                manifest.kind().startsWith("Cluster")
+                        ? Stream.of("")
+                        : Stream.of(namespace, manifest.namespace())
+                                .filter(each -> !each.isEmpty())
+                                .distinct();
+        return namespaces.map(each -> OperatorManifests.inNamespace(manifest, each));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.kaptan.exploration.process;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.File;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The commands of an exploration.
+ *
+ * @param command starts the operator, which must stay in the foreground
+ * @param test a shell command that replaces the generated scenarios, or null
+ * @param webhookPort where the operator serves its webhooks on 127.0.0.1, if it has any
+ */
+public record OperatorProgram(
+        List<String> command, @Nullable String test, Duration testTimeout, int webhookPort) {
+
+    /**
+     * @throws IllegalArgumentException if a command names the user's own kubeconfig
+     */
+    public OperatorProgram {
+        command = List.copyOf(command);
+        if (command.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the operator's command is missing; put it after --");
+        }
+        var own =
+                Stream.concat(
+                                Stream.of(
+                                        System.getenv()
+                                                .getOrDefault("KUBECONFIG", "")
+                                                .split(File.pathSeparator, -1)),
+                                Stream.of(
+                                        System.getenv()
+                                                        .getOrDefault(
+                                                                "HOME",
+                                                                System.getProperty("user.home"))
+                                                + "/.kube/"))
+                        .filter(each -> each.contains("/"))
+                        .toList();
+        for (var word : Stream.concat(command.stream(), Stream.ofNullable(test)).toList()) {
+            if (own.stream().anyMatch(word::contains)) {
+                throw new IllegalArgumentException(
+                        "'%s' names your own kubeconfig; write {kubeconfig} for that of the run"
+                                .formatted(word));
+            }
+        }
+    }
+}

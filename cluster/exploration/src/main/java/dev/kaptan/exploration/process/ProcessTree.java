@@ -1,0 +1,126 @@
+package dev.kaptan.exploration.process;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A process with everything that it starts. On Linux, a variable in the environment also finds the
+ * processes whose parent has exited. Thread-safe.
+ */
+final class ProcessTree {
+
+    private static final String MARKER = "KAPTAN_EXPLORE_PROCESS";
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration CPU_SAMPLE_INTERVAL = Duration.ofMillis(60);
+    private static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
+
+    /** A tree that uses less of one CPU than one part in this many is idle. */
+    private static final int BUSY_DIVISOR = 4;
+
+    private final String id = UUID.randomUUID().toString();
+    private final Process process;
+    private final Thread reader;
+    private final Set<ProcessHandle> members = new HashSet<>();
+    private long scannedAt = System.nanoTime();
+    private long sampledAt = System.nanoTime();
+    private long cpuNanos;
+    private boolean busy = true;
+    private boolean killed;
+
+    ProcessTree(ProcessBuilder command, OutputTail output) throws IOException {
+        command.environment().put(MARKER, id);
+        process = command.redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        members.add(process.toHandle());
+        reader =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("kaptan-process-output")
+                        .start(() -> output.consume(process.getInputStream()));
+    }
+
+    /** Completes with the exit code of the first process, after its last output. */
+    CompletableFuture<Integer> onExit() {
+        return process.onExit()
+                .thenApply(exited -> {
+                    try {
+                        reader.join(OUTPUT_TIMEOUT);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return exited.exitValue();
+                });
+    }
+
+    /** Returns whether the processes have used a fair part of a CPU since the previous sample. */
+    synchronized boolean isBusy() {
+        long now = System.nanoTime();
+        if (now - scannedAt > SCAN_INTERVAL.toNanos()) {
+            process.descendants().forEach(members::add);
+            members.removeIf(each -> !each.isAlive());
+            scannedAt = now;
+        }
+        if (now - sampledAt > CPU_SAMPLE_INTERVAL.toNanos()) {
+            long used =
+                    members.stream()
+                            .flatMap(each -> each.info().totalCpuDuration().stream())
+                            .mapToLong(Duration::toNanos)
+                            .sum();
+            busy = (used - cpuNanos) * BUSY_DIVISOR > now - sampledAt;
+            cpuNanos = used;
+            sampledAt = now;
+        }
+        return busy;
+    }
+
+    /** Sends SIGKILL to all processes, until none is left. */
+    synchronized void kill() {
+        if (killed) {
+            return;
+        }
+        killed = true;
+        process.descendants().forEach(members::add);
+        members.forEach(ProcessHandle::destroyForcibly);
+        long end = System.nanoTime() + KILL_TIMEOUT.toNanos();
+        while (System.nanoTime() - end < 0) {
+            ProcessHandle.allProcesses().filter(this::isMarked).forEach(members::add);
+            members.removeIf(each -> !isRunning(each));
+            if (members.isEmpty()) {
+                return;
+            }
+            members.forEach(ProcessHandle::destroyForcibly);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+        }
+    }
+
+    private boolean isMarked(ProcessHandle other) {
+        return procFile(other, "environ").contains(MARKER + "=" + id);
+    }
+
+    /** An orphan stays a zombie in a container without an init. Its ports are free by then. */
+    private static boolean isRunning(ProcessHandle member) {
+        var status = procFile(member, "status");
+        return member.isAlive()
+                && !(status.contains("State:\tZ") && status.contains("Threads:\t1\n"));
+    }
+
+    private static String procFile(ProcessHandle process, String name) {
+        try {
+            return Files.readString(
+                    Path.of("/proc", Long.toString(process.pid()), name),
+                    StandardCharsets.ISO_8859_1);
+        } catch (IOException goneOrForeign) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kaptan.exploration.property;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.exploration.run.Explorer;
+import dev.kaptan.exploration.run.Goal;
+import dev.kaptan.exploration.run.Scenario;
+import dev.kaptan.exploration.state.Difference;
+import dev.kaptan.exploration.state.ObjectState;
+
+import java.util.regex.Pattern;
+
+/** What a correct operator may keep of the way by which a state was reached. */
+final class History {
+
+    private static final Pattern COUNTER =
+            Pattern.compile("(?i).*(revision|generation|restart|previous|last-?applied|history).*");
+    private static final Pattern CONDITION_DETAIL =
+            Pattern.compile(".*onditions\\[[^]]*]\\.(?!status$).*");
+
+    private History() {}
+
+    /** Returns the goal of ending as a scenario does, on another way. */
+    static Goal like(Explorer explorer, Scenario scenario) {
+        return explorer.like(scenario, state -> state.filter(each -> !isRecord(each)))
+                .only(History::isRelevant);
+    }
+
+    /** Old revisions are kept for a rollback, and volumes so that no data is lost. */
+    static boolean isRecord(ObjectState object) {
+        return switch (object.kind()) {
+            case "ControllerRevision", "PersistentVolumeClaim" -> true;
+            case "ReplicaSet" -> Json.at(object.object(), "spec", "replicas").asInt(1) == 0;
+            default -> false;
+        };
+    }
+
+    /** A status may have conditions and details that a new object has never needed. */
+    private static boolean isRelevant(Difference difference) {
+        if (!(difference instanceof Difference.Field field)
+                || field.path().equals("status.observedGeneration")) {
+            return true;
+        }
+        return !COUNTER.matcher(field.path()).matches()
+                && (!field.path().startsWith("status.")
+                        || (field.expected() != null
+                                && field.actual() != null
+                                && !CONDITION_DETAIL.matcher(field.path()).matches()));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.kaptan.exploration.property;
+
+import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.gateway.ClientRequest;
+import dev.kaptan.plugin.authorization.RequestInfo;
+
+import java.net.HttpURLConnection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Records the operator's requests, and those that its roles do not allow. A denied request is
+ * executed anyway, so that one missing permission hides neither the next nor any other bug.
+ * Thread-safe.
+ */
+public final class PermissionRecorder {
+
+    private final Set<RequestInfo> requests = ConcurrentHashMap.newKeySet();
+    private final Map<String, Denial> denials = Collections.synchronizedMap(new LinkedHashMap<>());
+    private volatile String check = "";
+
+    /**
+     * @param check the ID of the check in which it first occurred; empty for the first run
+     */
+    record Denial(String permission, String message, String check) {}
+
+    /** Observes the cluster of a run. */
+    public void attach(TestCluster cluster) {
+        cluster.gateway()
+                .add((request, next) -> {
+                    var response = next.proceed();
+                    if (response instanceof ApiResponse.Document document
+                            && document.code() == HttpURLConnection.HTTP_CREATED) {
+                        record(
+                                request,
+                                request.info().withVerb("create")); // an apply needs this verb too
+                    }
+                    return response;
+                });
+        cluster.gateway()
+                .add((request, next) -> {
+                    record(request, request.info());
+                    return next.proceed();
+                });
+        cluster.gateway()
+                .overrideDenials((request, denial) -> {
+                    if (!check.equals(LifecycleChecks.NAMESPACE_CHECK)) {
+                        var info = request.info();
+                        var permission =
+                                info.resourceRequest()
+                                        ? info.verb()
+                                                + " "
+                                                + request.resource()
+                                                + (info.apiGroup().isEmpty()
+                                                        ? ""
+                                                        : "." + info.apiGroup())
+                                        : info.verb() + " " + info.path();
+                        denials.putIfAbsent(
+                                permission,
+                                new Denial(permission, String.valueOf(denial.getMessage()), check));
+                    }
+                });
+    }
+
+    private void record(ClientRequest request, RequestInfo info) {
+        if (request.caller().name().equals(Caller.OPERATOR)) {
+            requests.add(info);
+        }
+    }
+
+    void beginCheck(String id) {
+        check = id;
+    }
+
+    List<Denial> denials() {
+        return List.copyOf(denials.values());
+    }
+
+    /** Returns the verbs that no request has needed, one line for each resource. */
+    List<String> unused(List<PolicyRule> rules) {
+        return rules.stream()
+                .flatMap(rule -> rule.unusedBy(requests).stream())
+                .distinct()
+                .map(each -> each.split(" ", 2))
+                .collect(
+                        Collectors.groupingBy(
+                                each -> each[1],
+                                TreeMap::new,
+                                Collectors.mapping(each -> each[0], Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kaptan.exploration.property;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What every correct operator does, in the order in which it is checked. */
+public enum Property {
+    IDLE("Idle when done"),
+    CLEANS_UP("Cleans up"),
+    LEVEL_TRIGGERED("Level-triggered"),
+    HEALS("Heals"),
+    SEES_EVERY_EDIT("Sees every edit"),
+    SURVIVES_FAULTS("Survives faults"),
+    /** Judged by the runs of the other properties. */
+    DETERMINISTIC("Ends the same without a fault"),
+    /** Judged by the runs of the other properties. */
+    PERMISSIONS("Has its permissions");
+
+    private final String title;
+
+    Property(String title) {
+        this.title = title;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /** Returns the name in options and in the IDs of checks, such as {@code cleans-up}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Returns the property that an ID starts with.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    public static Property of(String id) {
+        return Stream.of(values())
+                .filter(each -> (id + ":").startsWith(each.id() + ":"))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "'%s' names no property; they are %s"
+                                        .formatted(
+                                                id,
+                                                Stream.of(values())
+                                                        .map(Property::id)
+                                                        .collect(Collectors.joining(", ")))));
+    }
+}

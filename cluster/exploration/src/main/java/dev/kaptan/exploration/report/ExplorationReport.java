@@ -1,0 +1,88 @@
+package dev.kaptan.exploration.report;
+
+import dev.kaptan.exploration.process.OutputTail;
+import dev.kaptan.exploration.property.CheckResult;
+import dev.kaptan.exploration.property.Outcome;
+import dev.kaptan.exploration.property.Property;
+import dev.kaptan.exploration.run.RunFailure;
+import dev.kaptan.helpers.time.GoDuration;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The results of an exploration.
+ *
+ * @param notes what the user should know besides the findings, by heading
+ * @param replayCommand returns the command that repeats the check with the given ID
+ */
+public record ExplorationReport(
+        List<CheckResult> results,
+        Map<String, List<String>> notes,
+        int runs,
+        Duration time,
+        Baseline baseline,
+        UnaryOperator<String> replayCommand) {
+
+    /** Returns the findings that the baseline does not accept. */
+    public List<Finding> findings() {
+        return Finding.of(results.stream().filter(each -> !baseline.accepts(each)).toList());
+    }
+
+    /** Returns a line such as {@code 12 passed, 1 failed}. */
+    public static String counts(List<CheckResult> results) {
+        var counts =
+                Stream.of(Outcome.Passed.class, Outcome.Failed.class, Outcome.Skipped.class)
+                        .map(type ->
+                                results.stream()
+                                                .map(CheckResult::outcome)
+                                                .filter(type::isInstance)
+                                                .count()
+                                        + " "
+                                        + type.getSimpleName().toLowerCase(Locale.ROOT));
+        return counts.filter(each -> !each.startsWith("0 ")).collect(Collectors.joining(", "));
+    }
+
+    Map<Property, List<CheckResult>> byProperty() {
+        return results.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                CheckResult::property, TreeMap::new, Collectors.toList()));
+    }
+
+    /** Returns a line with the number of findings, checks and runs. */
+    String summary() {
+        int count = findings().size();
+        int accepted = Finding.of(results.stream().filter(baseline::accepts).toList()).size();
+        return "%s%s in %d checks and %d runs (%s)"
+                .formatted(
+                        count == 0 ? "No findings" : count == 1 ? "1 finding" : count + " findings",
+                        accepted == 0 ? "" : " besides " + accepted + " that the baseline accepts",
+                        results.size(),
+                        runs,
+                        GoDuration.format(time));
+    }
+
+    /** Returns a failure's details, with the operator's last output if that explains it. */
+    String details(CheckResult result, Outcome.Failed failed) {
+        var failure = failed.run().failure();
+        boolean output =
+                failure != null
+                        && failure.reason() != RunFailure.Reason.TEST_FAILS
+                        && !failed.run().diagnostics().isEmpty();
+        return failed.details()
+                + (output
+                        ? "\nThe operator's last output:\n"
+                                + OutputTail.lastLines(failed.run().diagnostics())
+                        : "")
+                + (result.replay().isEmpty()
+                        ? ""
+                        : "\nReplay: " + replayCommand.apply(result.replay()));
+    }
+}

@@ -1,0 +1,251 @@
+#!/usr/bin/env python3
+"""A small operator for trying `kaptan explore`. It is correct unless its argument names a bug.
+
+For each Greeting it keeps a ConfigMap with the text, a Secret with a random password, a farewell
+if the spec asks for one, and an entry in the namespace `default`, which a finalizer removes.
+It needs only Python's standard library, and starts in a tenth of the time of a JVM.
+"""
+import base64
+import http.client
+import json
+import os
+import queue
+import random
+import re
+import secrets
+import ssl
+import sys
+import tempfile
+import threading
+import time
+
+BUGS = {
+    # The bugs that need a fault, as in the JUnit tests of exploration.
+    "generated-name-leak": "cannot tell that creating an object with a generated name succeeded",
+    "finalizer-before-cleanup": "removes its finalizer before it has cleaned up",
+    "status-before-the-work": "reports that it is done, and then does the work",
+    "stale-cache": "concludes from its cache that someone has deleted its ConfigMap",
+    "cleanup-on-event": "relies on seeing the deletion, instead of on a finalizer",
+    "ignored-conflict": "ignores a conflict when it labels the Greeting",
+    "already-exists-is-fatal": "mistakes its own ConfigMap for someone else's",
+    "two-writes-one-check": "takes the first of two objects as proof that both exist",
+    # One for each further property.
+    "misses-an-edit": "marks the newest generation as done, rather than the one that it has read",
+    "keeps-the-farewell": "does not remove the farewell when the spec no longer asks for it",
+    "unwatched-children": "does not watch its ConfigMaps and Secrets",
+    "write-loop": "writes its status again and again",
+    "new-password-on-restart": "keeps in memory whether it has made a password",
+    "no-owner": "does not make the Greeting the owner of its Secret",
+    "lists-pods": "lists Pods, which its role does not allow",
+    "coin-toss": "leaves out the Secret in some of its lives, with or without a fault",
+}
+BUG = sys.argv[1] if len(sys.argv) > 1 else None
+if BUG is not None and BUG not in BUGS:
+    sys.exit("the bugs are:\n" + "\n".join(f"  {name}: {what}" for name, what in BUGS.items()))
+
+GREETINGS, MAPS, SECRETS = "greetings", "configmaps", "secrets"
+FINALIZER = "example.com/cleanup"
+UNLUCKY = random.random() < 0.5
+
+work = queue.Queue()
+caches = {GREETINGS: {}, MAPS: {}, SECRETS: {}}
+passwords_made = set()
+
+
+class ApiError(Exception):
+    def __init__(self, code, message):
+        super().__init__(f"{code}: {message}")
+        self.code = code
+
+
+def read_kubeconfig():
+    with open(os.environ["KUBECONFIG"]) as file:
+        fields = dict(re.findall(r"([\w-]+): (\S+)", file.read()))
+    tls = ssl.create_default_context(cadata=base64.b64decode(fields["certificate-authority-data"]).decode())
+    with tempfile.NamedTemporaryFile() as identity:
+        identity.write(base64.b64decode(fields["client-certificate-data"]))
+        identity.write(base64.b64decode(fields["client-key-data"]))
+        identity.flush()
+        tls.load_cert_chain(identity.name)
+    return fields["server"].removeprefix("https://"), tls
+
+
+SERVER, TLS = read_kubeconfig()
+connection = http.client.HTTPSConnection(SERVER, context=TLS)
+
+
+def path(resource, namespace=None, name=None):
+    root = "/apis/example.com/v1" if resource == GREETINGS else "/api/v1"
+    return root + (f"/namespaces/{namespace}" if namespace else "") + f"/{resource}" + (f"/{name}" if name else "")
+
+
+def call(method, url, body=None):
+    """Returns None if the object to get or delete does not exist."""
+    content_type = "application/merge-patch+json" if method == "PATCH" else "application/json"
+    try:
+        connection.request(method, url, body and json.dumps(body), {"Content-Type": content_type})
+        response = connection.getresponse()
+        result = json.load(response)
+    except (OSError, http.client.HTTPException) as error:
+        connection.close()
+        raise ApiError(0, error)
+    if response.status == 404 and method in ("GET", "DELETE"):
+        return None
+    if response.status >= 400:
+        raise ApiError(response.status, result["message"])
+    return result
+
+
+def watch(resource):
+    stream = http.client.HTTPSConnection(SERVER, context=TLS)
+    stream.request("GET", path(resource) + "?watch=true")
+    for line in stream.getresponse():
+        event = json.loads(line)
+        metadata = event["object"]["metadata"]
+        key = (metadata["namespace"], metadata["name"])
+        if event["type"] == "DELETED":
+            caches[resource].pop(key, None)
+        else:
+            caches[resource][key] = event["object"]
+        owner = metadata.get("labels", {}).get("greeting")
+        if resource == GREETINGS:
+            work.put((key, event["type"] == "DELETED"))
+        elif owner and BUG not in ("unwatched-children", "stale-cache"):
+            work.put((tuple(owner.split(".")), False))
+    os._exit(1)
+
+
+def child(greeting, name, data, namespace=None, owned=True):
+    owner = greeting["metadata"]
+    metadata = {"name": name, "namespace": namespace or owner["namespace"],
+                "labels": {"greeting": f"{owner['namespace']}.{owner['name']}"}}
+    if owned and namespace is None:
+        metadata["ownerReferences"] = [
+            {"apiVersion": "example.com/v1", "kind": "Greeting", "name": owner["name"], "uid": owner["uid"]}]
+    return {"metadata": metadata, "data": data}
+
+
+def ensure(desired):
+    """Creates or updates a ConfigMap."""
+    namespace, name = desired["metadata"]["namespace"], desired["metadata"]["name"]
+    current = call("GET", path(MAPS, namespace, name))
+    if current is None:
+        call("POST", path(MAPS, namespace), desired)
+    elif current["data"] != desired["data"]:
+        call("PUT", path(MAPS, namespace, name), {**current, "data": desired["data"]})
+
+
+def ensure_password(greeting, namespace, name):
+    exists = call("GET", path(SECRETS, namespace, name)) is not None
+    if BUG == "new-password-on-restart" and exists and name not in passwords_made:
+        call("DELETE", path(SECRETS, namespace, name))
+        exists = False
+    if not exists and not (BUG == "coin-toss" and UNLUCKY):
+        password = base64.b64encode(secrets.token_bytes(12)).decode()
+        call("POST", path(SECRETS, namespace), child(greeting, name, {"password": password}, owned=BUG != "no-owner"))
+    passwords_made.add(name)
+
+
+def set_status(greeting, text):
+    status = {"text": text, "observedGeneration": greeting["metadata"]["generation"]}
+    if greeting.get("status") != status or BUG == "write-loop":
+        metadata = greeting["metadata"]
+        call("PATCH", path(GREETINGS, metadata["namespace"], metadata["name"]) + "/status", {"status": status})
+
+
+def update(greeting, **metadata):
+    own = greeting["metadata"]
+    return call("PUT", path(GREETINGS, own["namespace"], own["name"]), {**greeting, "metadata": {**own, **metadata}})
+
+
+def remove_entry(namespace, name):
+    call("DELETE", path(MAPS, "default", f"{namespace}-{name}"))
+
+
+def finalize(greeting, namespace, name):
+    if BUG == "finalizer-before-cleanup":
+        update(greeting, finalizers=[])
+        remove_entry(namespace, name)
+    else:
+        remove_entry(namespace, name)
+        update(greeting, finalizers=[])
+
+
+def ensure_children(greeting, namespace, name):
+    spec = greeting["spec"]
+    created = time.strftime("%a, %d %b %Y %H:%M:%S", time.strptime(greeting["metadata"]["creationTimestamp"], "%Y-%m-%dT%H:%M:%SZ"))
+    letter = "\n".join([f"Written on {created}", f"Hello {spec['name']}!"] + ["How are you?"] * 40)
+    if BUG == "two-writes-one-check" and call("GET", path(MAPS, namespace, name)):
+        return
+    ensure(child(greeting, name, {"letter": letter}))
+    ensure_password(greeting, namespace, name)
+    ensure(child(greeting, f"{namespace}-{name}", {"name": spec["name"]}, namespace="default"))
+    if spec.get("farewell"):
+        ensure(child(greeting, f"{name}-farewell", {"letter": f"Goodbye {spec['name']}!"}))
+    elif BUG != "keeps-the-farewell" and call("GET", path(MAPS, namespace, f"{name}-farewell")):
+        call("DELETE", path(MAPS, namespace, f"{name}-farewell"))
+
+
+def first_sync(greeting, namespace, name):
+    """The bugs in work that is done only once. Returns False if the Greeting has failed."""
+    if BUG == "generated-name-leak":
+        note = child(greeting, None, {"note": "new"})
+        note["metadata"]["generateName"] = f"{name}-note-"
+        call("POST", path(MAPS, namespace), note)
+    try:
+        if BUG == "ignored-conflict":
+            update(greeting, labels={"greeted": "yes"})
+        if BUG == "already-exists-is-fatal":
+            call("POST", path(MAPS, namespace), child(greeting, f"{name}-lock", {"held": "yes"}))
+    except ApiError as error:
+        if error.code != 409:
+            raise
+        return BUG == "ignored-conflict"
+    return True
+
+
+def reconcile(namespace, name, deleted):
+    if deleted and BUG == "cleanup-on-event":
+        return remove_entry(namespace, name)
+    greeting = call("GET", path(GREETINGS, namespace, name))
+    if greeting is None:
+        return
+    metadata, status = greeting["metadata"], greeting.get("status", {})
+    if "deletionTimestamp" in metadata:
+        return finalize(greeting, namespace, name)
+    if BUG != "cleanup-on-event" and FINALIZER not in metadata.get("finalizers", []):
+        greeting = update(greeting, finalizers=[FINALIZER])
+    if status.get("text") in ("lost", "name in use"):
+        return
+    if BUG in ("status-before-the-work", "misses-an-edit") and status.get("observedGeneration") == metadata["generation"]:
+        return
+    if not status and not first_sync(greeting, namespace, name):
+        return set_status(greeting, "name in use")
+    if BUG == "status-before-the-work":
+        set_status(greeting, "done")
+    if BUG == "stale-cache" and status:
+        # Waiting a little for the cache hides the bug, even on a busy machine.
+        deadline = time.monotonic() + 0.3
+        while (namespace, name) not in caches[MAPS] and time.monotonic() < deadline:
+            time.sleep(0.005)
+        if (namespace, name) not in caches[MAPS]:
+            return set_status(greeting, "lost")
+    if BUG == "lists-pods":
+        call("GET", path("pods", namespace))
+    ensure_children(greeting, namespace, name)
+    if BUG == "misses-an-edit":
+        greeting = call("GET", path(GREETINGS, namespace, name))
+    set_status(greeting, "done")
+    if BUG == "write-loop":
+        threading.Timer(0.05, work.put, [((namespace, name), False)]).start()
+
+
+for watched in caches:
+    threading.Thread(target=watch, args=[watched], daemon=True).start()
+while True:
+    item = work.get()
+    try:
+        reconcile(*item[0], item[1])
+    except ApiError as error:
+        print(f"retrying {item[0]}: {error}", flush=True)
+        threading.Timer(0.02, work.put, [item]).start()
