@@ -8,6 +8,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.engine.webhook.WebhookClient;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
@@ -23,6 +25,7 @@ import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.APIGroup;
 import io.fabric8.kubernetes.api.model.APIResource;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -30,15 +33,21 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 class KaptanClusterTest {
@@ -185,6 +194,7 @@ class KaptanClusterTest {
                         .authorizer(readers)
                         .start()) {
             var config = Config.fromKubeconfig(cluster.kubeconfig());
+            assertThat(config.getNamespace()).isEqualTo("default");
             var withoutCertificate =
                     new ConfigBuilder(config)
                             .withClientCertData(null)
@@ -267,6 +277,37 @@ class KaptanClusterTest {
                                     .start())
                     .isInstanceOf(StartupException.class)
                     .hasMessage("api-gateway did not start: Address already in use");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWatchDeliversNonAsciiTextOfManyChunks(boolean inProcess, @TempDir Path directory)
+            throws IOException {
+        var text = "größer € 😀".repeat(20_000);
+        try (var cluster = KaptanCluster.builder().enableOnly().start();
+                var remote =
+                        KubernetesClientFactory.open(
+                                new Credentials.Kubeconfig(
+                                        Files.writeString(
+                                                directory.resolve("kubeconfig"),
+                                                cluster.kubeconfig())),
+                                "test")) {
+            var maps = (inProcess ? cluster.client() : remote).configMaps().inNamespace("default");
+            var seen =
+                    maps.informOnCondition(all -> all.size() == 2).orTimeout(1, TimeUnit.MINUTES);
+            for (var name : List.of("first", "second")) {
+                maps.resource(
+                                new ConfigMapBuilder()
+                                        .withNewMetadata()
+                                        .withName(name)
+                                        .endMetadata()
+                                        .addToData("text", text)
+                                        .build())
+                        .create();
+            }
+
+            assertThat(seen.join()).allMatch(each -> each.getData().get("text").equals(text));
         }
     }
 

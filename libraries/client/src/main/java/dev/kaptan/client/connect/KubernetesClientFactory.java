@@ -26,6 +26,7 @@ public final class KubernetesClientFactory {
     private static final String REQUESTS = "REQUESTS";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final Interceptor WATCHES = new AsciiWatchInterceptor();
     private static final ResponseLimitInterceptor LIMITS =
             ResponseLimitInterceptor.forHeap(REQUEST_TIMEOUT);
 
@@ -93,6 +94,8 @@ public final class KubernetesClientFactory {
                 builder.withConfig(config)
                         .withHttpClientBuilderConsumer(http ->
                                 http.addOrReplaceInterceptor(ResponseLimitInterceptor.NAME, LIMITS)
+                                        .addOrReplaceInterceptor(
+                                                AsciiWatchInterceptor.NAME, WATCHES)
                                         .addOrReplaceInterceptor(REQUESTS, requests))
                         .withKubernetesSerialization(SHARED)
                         .build());
@@ -112,6 +115,8 @@ public final class KubernetesClientFactory {
                         .withConfig(config)
                         .withHttpClientFactory(
                                 new InProcessHttpClient.Factory(server, Duration.ZERO, List.of()))
+                        .withHttpClientBuilderConsumer(http ->
+                                http.addOrReplaceInterceptor(AsciiWatchInterceptor.NAME, WATCHES))
                         .withKubernetesSerialization(SHARED)
                         .build());
     }
@@ -148,6 +153,8 @@ public final class KubernetesClientFactory {
                                                 TokenRefreshInterceptor.NAME, new Interceptor() {})
                                         .addOrReplaceInterceptor(
                                                 ResponseLimitInterceptor.NAME, LIMITS)
+                                        .addOrReplaceInterceptor(
+                                                AsciiWatchInterceptor.NAME, WATCHES)
                                         .addOrReplaceInterceptor(REQUESTS, requestsOf(client)))
                         .build());
     }
