@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
  * void retries(KubernetesClient client, &#64;ClientName("operator") KubernetesClient forOperator) {}
  * </pre>
  */
-@Target(ElementType.PARAMETER)
+@Target({ElementType.PARAMETER, ElementType.FIELD})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface ClientName {

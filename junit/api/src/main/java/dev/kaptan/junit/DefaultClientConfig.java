@@ -40,13 +40,16 @@ final class DefaultClientConfig {
     /** The threads that are preparing a test class whose cluster is not attached yet. */
     private static final Set<Thread> PREPARING = new HashSet<>();
 
+    /** The test classes that have a cluster only while one of their methods runs. */
+    private static final Set<Class<?>> BETWEEN_CLUSTERS = new HashSet<>();
+
     private static boolean warned;
 
     private DefaultClientConfig() {}
 
     /**
      * Redirects clients before their cluster exists, for those in static fields. Until a cluster is
-     * attached, their requests fail.
+     * attached, their writes fail.
      */
     static synchronized void prepare() {
         PREPARING.add(Thread.currentThread());
@@ -123,11 +126,31 @@ final class DefaultClientConfig {
         route.close();
         ATTACHED.remove(thread);
         PREPARING.remove(thread);
-        if (ATTACHED.isEmpty() && !PREPARING.isEmpty()) {
-            redirect(); // the URL has expired with the last cluster
+        restoreIfUnused();
+    }
+
+    /** Keeps clients away from the real cluster between the clusters of a class's methods. */
+    static synchronized void hold(Class<?> testClass) {
+        BETWEEN_CLUSTERS.add(testClass);
+    }
+
+    /** Ends {@link #hold}, and this thread's {@link #prepare}. */
+    static synchronized void release(Class<?> testClass) {
+        BETWEEN_CLUSTERS.remove(testClass);
+        PREPARING.remove(Thread.currentThread());
+        restoreIfUnused();
+    }
+
+    private static void restoreIfUnused() {
+        if (!ATTACHED.isEmpty() || UNDO.isEmpty()) {
+            return;
         }
-        while (ATTACHED.isEmpty() && PREPARING.isEmpty() && !UNDO.isEmpty()) {
-            UNDO.pop().run();
+        if (PREPARING.isEmpty() && BETWEEN_CLUSTERS.isEmpty()) {
+            while (!UNDO.isEmpty()) {
+                UNDO.pop().run();
+            }
+        } else {
+            redirect(); // the URL has expired with the last cluster
         }
     }
 

@@ -178,9 +178,13 @@ public final class Kaptan implements AutoCloseable {
     }
 
     void applyManifestsOf(AnnotatedElement annotated, String namespace) {
-        AnnotationSupport.findAnnotation(annotated, Manifests.class).stream()
-                .flatMap(manifests -> Stream.of(manifests.value()))
-                .forEach(location -> apply(location, namespace));
+        AnnotationSupport.findAnnotation(annotated, Manifests.class)
+                .ifPresent(manifests -> {
+                    if (manifests.crdsOf().length > 0) {
+                        backend.apply(SchemalessCrds.of(manifests.crdsOf()), namespace);
+                    }
+                    Stream.of(manifests.value()).forEach(location -> apply(location, namespace));
+                });
     }
 
     /**

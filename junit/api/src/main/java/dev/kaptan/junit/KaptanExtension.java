@@ -2,6 +2,7 @@ package dev.kaptan.junit;
 
 import dev.kaptan.junit.internal.IsolatedRuntime;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -12,8 +13,6 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
-import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.opentest4j.TestAbortedException;
 
 import java.util.Objects;
@@ -30,7 +29,6 @@ final class KaptanExtension
                 AfterAllCallback,
                 BeforeEachCallback,
                 AfterEachCallback,
-                TestInstancePreConstructCallback,
                 InvocationInterceptor,
                 ParameterResolver {
 
@@ -48,43 +46,31 @@ final class KaptanExtension
         }
     }
 
-    /**
-     * Closes a cluster with its class even if JUnit skips afterAll, because no instance could be
-     * created.
-     */
-    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only this type
-    private record ClusterCloser(TestClassCluster holder)
-            implements ExtensionContext.Store.CloseableResource, AutoCloseable {
-
-        @Override
-        public void close() {
-            holder.close();
+    @Override
+    public void beforeAll(ExtensionContext context) throws IllegalAccessException {
+        var holder = holder(context);
+        var testClass = context.getRequiredTestClass();
+        holder.requireSameOptions(testClass);
+        if (holder.isPerMethod()) {
+            DefaultClientConfig.hold(testClass);
+            return;
         }
-    }
-
-    /**
-     * With one instance for all tests, the constructor or Spring starts the cluster before
-     * beforeAll.
-     */
-    @Override
-    public void preConstructTestInstance(
-            TestInstanceFactoryContext instance, ExtensionContext context) {
-        holder(context);
-    }
-
-    @Override
-    public void beforeAll(ExtensionContext context) {
-        var cluster = cluster(context);
-        if (!holder(context).isOwnedBy(context.getRequiredTestClass())) {
-            holder(context).requireSameOptions(context.getRequiredTestClass());
-            cluster.applyManifestsOf(context.getRequiredTestClass(), "default");
+        var cluster = holder.cluster();
+        if (!holder.isOwnedBy(testClass)) {
+            cluster.applyManifestsOf(testClass, "default");
         }
+        context.getStore(STORE)
+                .put(
+                        testClass,
+                        InjectedFields.set(
+                                testClass, context.getTestInstance().orElse(null), cluster));
     }
 
     @Override
-    public void afterAll(ExtensionContext context) {
-        if (holder(context).isOwnedBy(context.getRequiredTestClass())) {
-            holder(context).close();
+    public void afterAll(ExtensionContext context) throws IllegalAccessException {
+        var testClass = context.getRequiredTestClass();
+        try (var fields = context.getStore(STORE).remove(testClass, InjectedFields.class)) {
+            TestClassCluster.closeIfOwnedBy(testClass);
         }
     }
 
@@ -100,7 +86,6 @@ final class KaptanExtension
                     Objects.requireNonNull(
                             TestClassCluster.forTestClass(context.getRequiredTestClass()));
             store.put(TestClassCluster.class, holder);
-            store.put(ClusterCloser.class, new ClusterCloser(holder));
         }
         return holder;
     }
@@ -110,21 +95,37 @@ final class KaptanExtension
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
+    public void beforeEach(ExtensionContext context) throws IllegalAccessException {
+        var instances = context.getRequiredTestInstances().getAllInstances();
+        var holder = holder(context);
+        if (holder.isPerMethod()) {
+            context.getStore(STORE).put(TestClassCluster.class, holder.forMethod());
+            for (var instance : instances) {
+                if (!holder.isOwnedBy(instance.getClass())) {
+                    cluster(context).applyManifestsOf(instance.getClass(), "default");
+                }
+            }
+        }
         var cluster = cluster(context);
         var scope = new TestScope(cluster, context.getRequiredTestMethod().getName());
         context.getStore(STORE).put(CurrentTest.class, new CurrentTest(scope));
         cluster.enter(scope);
         cluster.applyManifestsOf(context.getRequiredTestMethod(), scope.namespace());
+        for (var instance : instances) {
+            scope.add(InjectedFields.set(instance.getClass(), instance, cluster));
+        }
     }
 
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
         var test = context.getStore(STORE).get(CurrentTest.class, CurrentTest.class);
-        if (test != null) {
-            try (var scope = test.scope()) {
-                context.getExecutionException()
-                        .ifPresent(failure -> addDiagnostics(failure, context));
+        try (var scope = test == null ? null : test.scope()) {
+            context.getExecutionException().ifPresent(failure -> addDiagnostics(failure, context));
+        } finally {
+            var own =
+                    context.getStore(STORE).remove(TestClassCluster.class, TestClassCluster.class);
+            if (own != null) {
+                own.close();
             }
         }
     }
@@ -174,7 +175,10 @@ final class KaptanExtension
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        var type = parameter.getParameter().getType();
+        return supports(parameter.getParameter().getType());
+    }
+
+    static boolean supports(Class<?> type) {
         return type == Kaptan.class
                 || type == ClusterConnection.class
                 || ClientFactory.supports(type);
@@ -182,17 +186,18 @@ final class KaptanExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        var cluster = cluster(context);
-        var type = parameter.getParameter().getType();
+        return resolve(
+                parameter.getParameter().getType(),
+                parameter.findAnnotation(ClientName.class).orElse(null),
+                cluster(context));
+    }
+
+    /** Returns the value of a parameter or a field. */
+    static Object resolve(Class<?> type, @Nullable ClientName name, Kaptan cluster) {
         if (type == Kaptan.class) {
             return cluster;
         }
-        var connection =
-                cluster.connect(
-                        parameter
-                                .findAnnotation(ClientName.class)
-                                .map(ClientName::value)
-                                .orElse(ClusterConnection.TEST));
+        var connection = cluster.connect(name == null ? ClusterConnection.TEST : name.value());
         if (type == ClusterConnection.class) {
             return connection;
         }

@@ -15,8 +15,9 @@ import java.lang.annotation.Target;
  *
  * <p>Each test gets its own namespace. Methods can declare these parameters: a fabric8 {@code
  * KubernetesClient}, an {@code ApiClient} of the official client, a {@link ClusterConnection}, or
- * the {@link Kaptan} cluster. When a test fails, its stack trace includes the objects and Events of
- * its namespace and a timeline of all writes.
+ * the {@link Kaptan} cluster. Fields of these types are set too, if they are null, not final, and
+ * have no annotation but {@link ClientName}. When a test fails, its stack trace includes the
+ * objects and Events of its namespace and a timeline of all writes.
  *
  * <pre>
  * &#64;KaptanTest
@@ -33,12 +34,14 @@ import java.lang.annotation.Target;
  * <p>While the class runs, fabric8 clients that configure themselves reach its cluster too. While
  * several such classes run in parallel, the requests of those clients fail with 400.
  *
- * <p>The tests fail with an {@link IllegalStateException} if the JVM is older than Java 21.
+ * <p>The tests fail with an {@link IllegalStateException} if the JVM is older than Java 21, or
+ * JUnit older than 5.8.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
+@ExtendWith(JunitVersionCheck.class)
 @ExtendWith(KaptanExtension.class)
 public @interface KaptanTest {
 
@@ -76,4 +79,13 @@ public @interface KaptanTest {
      * @return true to run Pods as real containers
      */
     boolean containers() default false;
+
+    /**
+     * Gives each test method a new cluster, with the class's {@link Manifests}. It exists from the
+     * first {@code @BeforeEach} method to the last {@code @AfterEach} method, so constructors,
+     * {@code @BeforeAll} methods and Spring's context cannot use it.
+     *
+     * @return true for a cluster per method, false for one per class
+     */
+    boolean perMethod() default false;
 }

@@ -35,11 +35,21 @@ public @interface Manifests {
     String GENERATED_CRDS = "<generated CRDs>";
 
     /**
-     * The locations to apply, in order. Each is a file or a folder, on the class path or else
-     * relative to the working directory. Within a location, CRDs and Namespaces come first.
-     * Subfolders are not read.
+     * The locations to apply, in order. Each is a file or a folder, on the class path, which
+     * includes jars, or else relative to the working directory. Within a location, CRDs and
+     * Namespaces come first. Subfolders are not read.
      *
      * @return paths such as {@code crds/greeting.yaml}, or {@link #GENERATED_CRDS}
      */
-    String[] value();
+    String[] value() default {};
+
+    /**
+     * Custom resource classes of fabric8, for libraries that contain no CRDs. Each kind gets a CRD
+     * without a schema or subresources before the locations are applied. So the server stores any
+     * field, and a test can create an object with its status, in place of the operator that owns
+     * it.
+     *
+     * @return classes with {@code @Group} and {@code @Version}
+     */
+    Class<?>[] crdsOf() default {};
 }

@@ -7,18 +7,25 @@ import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The lazily started cluster of a test class, shared by JUnit and Spring. */
+/**
+ * The lazily started cluster of a test class, shared by JUnit and Spring, or of one of its methods.
+ */
 final class TestClassCluster {
 
     private static final Map<Class<?>, TestClassCluster> ALL = new ConcurrentHashMap<>();
 
     private final Class<?> testClass;
+    private final KaptanTest requested;
+    private final boolean ofMethod;
     private @Nullable Kaptan cluster;
     private @Nullable ClusterRule redirection;
     private @Nullable RuntimeException manifestFailure;
 
-    private TestClassCluster(Class<?> testClass) {
+    private TestClassCluster(Class<?> testClass, boolean ofMethod) {
         this.testClass = testClass;
+        this.requested =
+                AnnotationSupport.findAnnotation(testClass, KaptanTest.class).orElseThrow();
+        this.ofMethod = ofMethod;
     }
 
     /**
@@ -30,16 +37,15 @@ final class TestClassCluster {
         var outer = inner ? testClass.getEnclosingClass() : null;
         var shared = outer == null ? null : forTestClass(outer);
         return shared == null && AnnotationSupport.isAnnotated(testClass, KaptanTest.class)
-                ? ALL.computeIfAbsent(testClass, TestClassCluster::new)
+                ? ALL.computeIfAbsent(testClass, type -> new TestClassCluster(type, false))
                 : shared;
     }
 
     /** Rejects a nested class that asks for a different cluster than the one it shares. */
     void requireSameOptions(Class<?> nested) {
-        var requested = AnnotationSupport.findAnnotation(nested, KaptanTest.class);
-        if (requested.isPresent()
-                && !requested.equals(
-                        AnnotationSupport.findAnnotation(testClass, KaptanTest.class))) {
+        if (!AnnotationSupport.findAnnotation(nested, KaptanTest.class)
+                .orElse(requested)
+                .equals(requested)) {
             throw new IllegalStateException(
                     "%s shares the cluster of %s, and cannot have other options"
                             .formatted(nested.getName(), testClass.getName()));
@@ -50,12 +56,25 @@ final class TestClassCluster {
         return testClass == other;
     }
 
+    boolean isPerMethod() {
+        return requested.perMethod();
+    }
+
+    /** Returns a holder with the same options and manifests for one method. */
+    TestClassCluster forMethod() {
+        return new TestClassCluster(testClass, true);
+    }
+
     /** Returns the cluster. The first call starts it and applies the class's manifests. */
     synchronized Kaptan cluster() {
+        if (isPerMethod() && !ofMethod) {
+            throw new IllegalStateException(
+                    testClass.getName()
+                            + " has a cluster per method, which only @BeforeEach, test and"
+                            + " @AfterEach methods can use");
+        }
         var running = cluster;
         if (running == null) {
-            var requested =
-                    AnnotationSupport.findAnnotation(testClass, KaptanTest.class).orElseThrow();
             running =
                     Kaptan.start(
                             KaptanOptions.DEFAULT
@@ -76,6 +95,18 @@ final class TestClassCluster {
             throw manifestFailure;
         }
         return running;
+    }
+
+    /** Closes the cluster that a class has started, if any, and restores the default clients. */
+    static void closeIfOwnedBy(Class<?> testClass) {
+        var holder = ALL.get(testClass);
+        try {
+            if (holder != null) {
+                holder.close();
+            }
+        } finally {
+            DefaultClientConfig.release(testClass);
+        }
     }
 
     /** Closes the cluster. If the test class runs again, it gets a new cluster. */

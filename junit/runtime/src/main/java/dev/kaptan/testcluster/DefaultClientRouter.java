@@ -1,9 +1,12 @@
 package dev.kaptan.testcluster;
 
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.junit.internal.Registration;
 
@@ -26,6 +29,9 @@ final class DefaultClientRouter implements RequestHandler {
     private @Nullable HttpListener listener;
     private long generation = 1;
 
+    /** Serves reads until a test's cluster runs, for conditions such as {@code @EnabledIf}. */
+    private @Nullable TestCluster standIn;
+
     synchronized String url() {
         if (listener == null) {
             listener = HttpListener.onLoopback();
@@ -39,6 +45,10 @@ final class DefaultClientRouter implements RequestHandler {
     }
 
     synchronized Registration add(RequestHandler cluster) {
+        if (standIn != null) {
+            standIn.close();
+            standIn = null;
+        }
         clusters.add(cluster);
         return () -> remove(cluster);
     }
@@ -56,9 +66,12 @@ final class DefaultClientRouter implements RequestHandler {
 
     private synchronized RequestHandler route(Exchange exchange) {
         if (!exchange.rawPath().startsWith(prefix() + "/")) {
-            throw rejection("its test class has ended. Create a new client for each class");
+            throw rejection(
+                    "its test class has ended, or its cluster has. Create a new client for each"
+                            + " cluster");
         }
-        if (clusters.isEmpty()) {
+        exchange.removePathPrefix(prefix().length());
+        if (clusters.isEmpty() && !isPlainRead(exchange)) {
             throw rejection(
                     "no test cluster is running yet. Send requests from @BeforeAll or later");
         }
@@ -67,8 +80,22 @@ final class DefaultClientRouter implements RequestHandler {
                     clusters.size()
                             + " test clusters are running in parallel. Use the injected client");
         }
-        exchange.removePathPrefix(prefix().length());
-        return clusters.getFirst();
+        return clusters.isEmpty() ? standIn().handler(APPLICATION) : clusters.getFirst();
+    }
+
+    private static boolean isPlainRead(Exchange exchange) {
+        return exchange.method().equals("GET") && !exchange.context().info().verb().equals("watch");
+    }
+
+    private TestCluster standIn() {
+        if (standIn == null) {
+            standIn =
+                    new TestCluster(
+                            clock -> InMemoryServerSettings.of(clock, 6443, true),
+                            KaptanCluster.builder().simulatedNodes(1));
+            standIn.enableComponents();
+        }
+        return standIn;
     }
 
     private static ApiException rejection(String why) {
