@@ -102,6 +102,13 @@ final class ExploreCommand implements Callable<Integer> {
     private int webhookPort = 9443;
 
     @Option(
+            names = "--webhook-cert-dir",
+            paramLabel = "DIR",
+            description =
+                    "Write tls.crt and tls.key there (default: where controller-runtime looks)")
+    private @Nullable Path certificateDirectory;
+
+    @Option(
             names = "--test",
             paramLabel = "COMMAND",
             description = "Shell command that replaces the generated scenarios")
@@ -258,7 +265,11 @@ final class ExploreCommand implements Callable<Integer> {
         skipped.stream().map(Property::of).forEach(properties::remove);
         return new OperatorExploration(
                 new OperatorProgram(
-                        command, test, GoDuration.parseNonNegative(testTimeout), webhookPort),
+                        command,
+                        test,
+                        GoDuration.parseNonNegative(testTimeout),
+                        webhookPort,
+                        certificateDirectory),
                 OperatorManifests.read(
                         new OperatorManifests.Sources(
                                 crds, setup, samples, rbac, webhooks, namespace)),

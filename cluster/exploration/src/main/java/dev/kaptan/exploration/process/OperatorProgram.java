@@ -3,6 +3,7 @@ package dev.kaptan.exploration.process;
 import org.jspecify.annotations.Nullable;
 
 import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,9 +14,15 @@ import java.util.stream.Stream;
  * @param command starts the operator, which must stay in the foreground
  * @param test a shell command that replaces the generated scenarios, or null
  * @param webhookPort where the operator serves its webhooks on 127.0.0.1, if it has any
+ * @param certificateDirectory where it reads their certificate; null for controller-runtime's
+ *     default
  */
 public record OperatorProgram(
-        List<String> command, @Nullable String test, Duration testTimeout, int webhookPort) {
+        List<String> command,
+        @Nullable String test,
+        Duration testTimeout,
+        int webhookPort,
+        @Nullable Path certificateDirectory) {
 
     /**
      * @throws IllegalArgumentException if a command names the user's own kubeconfig

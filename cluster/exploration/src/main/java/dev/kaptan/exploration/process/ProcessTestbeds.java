@@ -92,8 +92,8 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
                             .formatted(program.webhookPort()));
         }
         Runtime.getRuntime().addShutdownHook(shutdownHook);
-        operatorSandbox = cleanups.own(new Sandbox());
-        testSandbox = cleanups.own(new Sandbox());
+        operatorSandbox = cleanups.own(new Sandbox(program.certificateDirectory()));
+        testSandbox = cleanups.own(new Sandbox(null));
         endpoint = new HttpsEndpoint(0, verifier -> exchange -> route(verifier, exchange));
         var authority = PemEncoder.of(endpoint.authority().certificate());
         var serving =

@@ -1,6 +1,9 @@
 package dev.kaptan.exploration.process;
 
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.DurableFiles;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -27,9 +31,16 @@ final class Sandbox implements AutoCloseable {
     private final Path kubeconfig = home.resolve(".kube/config");
     private final Path temporary = root.resolve("tmp");
     private final Set<ProcessTree> running = new HashSet<>();
+    private final Path certificates;
     private boolean closed;
 
-    Sandbox() throws IOException {
+    /**
+     * @param certificates null for the directory in which controller-runtime looks by default
+     */
+    Sandbox(@Nullable Path certificates) throws IOException {
+        this.certificates =
+                Objects.requireNonNullElse(
+                        certificates, temporary.resolve("k8s-webhook-server/serving-certs"));
         Files.createDirectories(kubeconfig.getParent());
         var own = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
         if (Files.isDirectory(own) && Files.isReadable(own)) {
@@ -42,18 +53,17 @@ final class Sandbox implements AutoCloseable {
         }
     }
 
-    /** Returns the directory in which controller-runtime looks for a webhook's certificate. */
-    Path certificates() {
-        return temporary.resolve("k8s-webhook-server/serving-certs");
-    }
-
-    /** Empties the temporary directory for a new run, and puts files into {@link #certificates}. */
+    /** Empties the temporary directory for a new run, and writes the files of a certificate. */
     synchronized void reset(Map<String, String> files) throws IOException {
         requireOpen();
         FileTrees.delete(temporary);
-        Files.createDirectories(certificates());
+        Files.createDirectories(temporary);
+        Files.createDirectories(certificates);
         for (var file : files.entrySet()) {
-            Files.writeString(certificates().resolve(file.getKey()), file.getValue());
+            DurableFiles.write(
+                    certificates.resolve(file.getKey()),
+                    file.getValue(),
+                    DurableFiles.Mode.PRIVATE);
         }
     }
 
@@ -67,7 +77,7 @@ final class Sandbox implements AutoCloseable {
                         command.stream()
                                 .map(each ->
                                         each.replace("{kubeconfig}", kubeconfig.toString())
-                                                .replace("{certs}", certificates().toString()))
+                                                .replace("{certs}", certificates.toString()))
                                 .toList());
         var environment = builder.environment();
         environment.keySet().removeIf(CLUSTER_VARIABLE.asMatchPredicate());
