@@ -74,10 +74,18 @@ class DeletionTest {
     }
 
     @Test
-    void deletesUnscheduledPodsImmediately() {
+    void deletesUnscheduledPodsImmediatelyButMarksThemFirst() throws InterruptedException {
         pod("p");
-        assertThat(Json.text(cluster.delete(PODS + "/p"), "kind")).isEqualTo("Pod");
-        assertThat(exists(PODS + "/p")).isFalse();
+        try (var watch = new BackgroundWatch(cluster, PODS + "?watch=1", "application/json")) {
+            watch.expect("ADDED", "p");
+            assertThat(Json.text(cluster.delete(PODS + "/p"), "kind")).isEqualTo("Pod");
+            assertThat(exists(PODS + "/p")).isFalse();
+
+            var marked = watch.next();
+            assertThat(Json.text(marked, "type")).isEqualTo("MODIFIED");
+            assertThat(Json.text(marked, "object", "metadata", "deletionTimestamp")).isNotEmpty();
+            watch.expect("DELETED", "p");
+        }
     }
 
     /**

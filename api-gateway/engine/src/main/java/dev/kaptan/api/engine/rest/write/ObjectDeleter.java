@@ -200,6 +200,25 @@ public final class ObjectDeleter {
             return target.resource().write(target.key(), plan.object(), old.revision());
         }
         allocator.allocate(request);
-        return target.resource().delete(target.key(), plan.object(), old.revision());
+        return MetadataFields.isDeleting(plan.object()) && !MetadataFields.isDeleting(old.object())
+                ? markAndRemove(target, plan.object(), old)
+                : target.resource().delete(target.key(), plan.object(), old.revision());
+    }
+
+    /**
+     * Makes two writes, as upstream does, so that watchers see every Pod terminate, even one that
+     * needs no grace period. Another write may complete the deletion in between.
+     */
+    private static ConditionalWriteResult markAndRemove(
+            WriteTarget target, ObjectNode object, StoredObject old) {
+        var marked = target.resource().write(target.key(), object, old.revision());
+        if (!(marked instanceof ConditionalWriteResult.Done(StoredObject stored))) {
+            return marked;
+        }
+        var removed = target.resource().delete(target.key(), object.deepCopy(), stored.revision());
+        return removed instanceof ConditionalWriteResult.Conflict conflict
+                        && conflict.current() == null
+                ? marked
+                : removed;
     }
 }
