@@ -2,6 +2,7 @@ package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.server.exchange.BackendForwarder;
+import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.cluster.ClusterBuilder;
@@ -81,7 +82,8 @@ public final class EnvtestApiServer {
                 new InMemoryBackend(
                         new AdvanceableClock(),
                         clock -> flags.settings(clock, extensionTls),
-                        forwardingTo(new ExtensionServerProxy(extensionTls, request -> () -> {})));
+                        instrumentation(
+                                new ExtensionServerProxy(extensionTls, request -> () -> {})));
         settle(components.backend(backend).start());
         Futures.join(listener).start(backend.handler(flags.clientCertificates(), flags.anonymous));
     }
@@ -94,8 +96,13 @@ public final class EnvtestApiServer {
         }
     }
 
-    private static Instrumentation forwardingTo(ExtensionServerProxy extensions) {
+    private static Instrumentation instrumentation(ExtensionServerProxy extensions) {
         return new Instrumentation() {
+            @Override
+            public KeyValueStore store(KeyValueStore memory) {
+                return new DelayedPodRemovalStore(memory);
+            }
+
             @Override
             public BackendForwarder forwarder(BackendForwarder simulated) {
                 return (target, exchange) -> {
