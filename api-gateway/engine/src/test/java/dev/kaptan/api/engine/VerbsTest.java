@@ -74,6 +74,14 @@ class VerbsTest {
     }
 
     @Test
+    void labelsANamespaceWithItsGeneratedName() {
+        var created =
+                cluster.post("/api/v1/namespaces", "{\"metadata\":{\"generateName\":\"t-\"}}");
+        assertThat(Json.text(created, "metadata", "labels", "kubernetes.io/metadata.name"))
+                .isEqualTo(Json.text(created, "metadata", "name"));
+    }
+
+    @Test
     void setsDefaultsAndCountsGenerations() {
         var created = cluster.post(DEPLOYMENTS, deployment("web"));
         assertThat(Json.at(created, "spec", "replicas").asInt()).isEqualTo(1);

@@ -39,6 +39,9 @@ public final class NamespaceStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode namespace) {
+        if (validateName(Json.text(namespace, "metadata", "name")).isEmpty()) {
+            applyDefaults(namespace); // a generated name was not known before
+        }
         namespace.putObject("status").put("phase", "Active");
         ObjectNode spec = Json.ensureObject(namespace, "spec");
         ArrayNode finalizers =
