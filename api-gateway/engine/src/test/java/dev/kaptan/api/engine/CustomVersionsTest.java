@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -148,6 +149,23 @@ class CustomVersionsTest {
         assertThat(cluster.get(V1 + "/a").path("spec")).hasToString("{\"cronSpec\":\"h:2\"}");
         assertThat(cluster.get(V2).path("items").path(0).path("spec").path("port"))
                 .hasToString("\"2\"");
+    }
+
+    /** Cluster API compares dry runs to decide whether an object needs a change. */
+    @Test
+    void aWriteAndItsDryRunRespondWithWhatSurvivesTheStorageVersion() {
+        testCrds.serve(twoVersions(true));
+        String body = tab("a", "{\"cronSpec\":\"lost\",\"host\":\"h\",\"port\":\"1\"}");
+        String patch = "{\"spec\":{\"cronSpec\":\"lost\"}}";
+        assertThat(
+                        List.of(
+                                cluster.post(V2 + "?dryRun=All", body),
+                                cluster.post(V2, body),
+                                cluster.merge(V2 + "/a?dryRun=All", patch),
+                                cluster.merge(V2 + "/a", patch)))
+                .allSatisfy(response ->
+                        assertThat(response.path("spec"))
+                                .hasToString("{\"host\":\"h\",\"port\":\"1\"}"));
     }
 
     @Test

@@ -226,15 +226,24 @@ public final class ServedResource {
     }
 
     /**
-     * Writes an object if its revision in the store is still {@code expected}.
+     * Writes an object if its revision in the store is still {@code expected}. The result has the
+     * object as it will be read.
      *
      * @param expected 0 if the object must not exist
      */
     public ConditionalWriteResult write(String key, ObjectNode object, long expected) {
-        byte[] json =
-                StoredJsonCodec.clientObjectToStore(
-                        conversion == null ? object : conversion.toStored(object));
-        return toResult(storedResource.put(key, json, expected), object);
+        ObjectNode stored = conversion == null ? object : conversion.toStored(object);
+        byte[] json = StoredJsonCodec.clientObjectToStore(stored);
+        ObjectNode read =
+                conversion != null && conversion.isLossy() ? conversion.fromStored(stored) : object;
+        return toResult(storedResource.put(key, json, expected), read);
+    }
+
+    /** Returns an object as it would be read after a write, for a dry run. */
+    public ObjectNode roundTrip(ObjectNode object) {
+        return conversion != null && conversion.isLossy()
+                ? conversion.fromStored(conversion.toStored(object))
+                : object;
     }
 
     /**

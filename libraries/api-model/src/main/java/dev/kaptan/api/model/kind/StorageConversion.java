@@ -27,4 +27,9 @@ public interface StorageConversion {
 
     /** Converts a served object to the storage version. */
     ObjectNode toStored(ObjectNode served);
+
+    /** Returns whether an object may differ after it has been converted in both directions. */
+    default boolean isLossy() {
+        return false;
+    }
 }

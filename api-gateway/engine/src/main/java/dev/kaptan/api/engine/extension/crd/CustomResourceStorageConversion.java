@@ -38,4 +38,9 @@ record CustomResourceStorageConversion(CrdVersions versions, String served)
     public ObjectNode toStored(ObjectNode object) {
         return versions.convert(object, versions.storage());
     }
+
+    @Override
+    public boolean isLossy() {
+        return !served.equals(versions.storage());
+    }
 }

@@ -232,13 +232,14 @@ final class WriteSteps {
 
     private static ConditionalWriteResult dryRun(PendingWrite pendingWrite) {
         StoredObject old = pendingWrite.old();
+        ServedResource resource = pendingWrite.target().resource();
+        ObjectNode object = resource.roundTrip(pendingWrite.object());
         if (old != null) {
-            return new ConditionalWriteResult.Done(
-                    new StoredObject(pendingWrite.object(), old.revision()));
+            return new ConditionalWriteResult.Done(new StoredObject(object, old.revision()));
         }
-        StoredObject existing = pendingWrite.target().resource().read(pendingWrite.target().key());
+        StoredObject existing = resource.read(pendingWrite.target().key());
         return existing == null
-                ? new ConditionalWriteResult.Done(new StoredObject(pendingWrite.object(), 0))
+                ? new ConditionalWriteResult.Done(new StoredObject(object, 0))
                 : new ConditionalWriteResult.Conflict(existing);
     }
 }
