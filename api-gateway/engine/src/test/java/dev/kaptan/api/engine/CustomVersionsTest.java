@@ -138,6 +138,23 @@ class CustomVersionsTest {
     }
 
     @Test
+    void anApplyFailsWhileAFieldManagerRefersToARemovedVersion() {
+        testCrds.serve(twoVersions(false));
+        cluster.post(V2, tab("a", "{\"cronSpec\":\"x\"}"));
+        String versions = TestCrds.crd("crontabs").path("spec").path("versions").toString();
+        cluster.merge(
+                TestCrds.PATH + "/crontabs.example.com",
+                "{\"spec\":{\"versions\":" + versions + "}}");
+
+        String config = "{apiVersion: example.com/v1, kind: CronTab, metadata: {name: a}}";
+        assertThat(
+                        cluster.failure(
+                                call("PATCH", V1 + "/a?fieldManager=m", config)
+                                        .typed("application/apply-patch+yaml")))
+                .hasMessage("request to convert CR to an invalid group/version: example.com/v2");
+    }
+
+    @Test
     void callsTheConversionWebhookForOtherVersions() throws Exception {
         testCrds.serve(twoVersions(true));
         try (var watch = new BackgroundWatch(cluster, V2 + "?watch=1", "application/json")) {

@@ -32,4 +32,9 @@ public interface StorageConversion {
     default boolean isLossy() {
         return false;
     }
+
+    /** Returns whether a version is not, or no longer, among those of a CRD. */
+    default boolean lacks(String apiVersion) {
+        return false;
+    }
 }

@@ -40,6 +40,11 @@ record CustomResourceStorageConversion(CrdVersions versions, String served)
     }
 
     @Override
+    public boolean lacks(String apiVersion) {
+        return !versions.rules().containsKey(apiVersion);
+    }
+
+    @Override
     public boolean isLossy() {
         return !served.equals(versions.storage());
     }

@@ -208,7 +208,23 @@ public final class ServerSideApplyHandler {
             return empty;
         }
 
+        /**
+         * As upstream, an apply fails while a field manager refers to a version that the CRD has
+         * lost. An operator's migration must clean those up first.
+         */
+        private void requireKnownVersions(ObjectNode live) {
+            var conversion = target.resource().kind().strategy().storageConversion();
+            for (ObjectNode entry : Json.objectsAt(live, "metadata", "managedFields")) {
+                String version = Json.text(entry, "apiVersion");
+                if (conversion != null && conversion.lacks(version)) {
+                    String text = "request to convert CR to an invalid group/version: " + version;
+                    throw ApiException.of(new Status(Status.FAILURE, text, "", null, 500));
+                }
+            }
+        }
+
         private ObjectNode merged(ObjectNode live) {
+            requireKnownVersions(live);
             try {
                 return manager.apply(live, config, force);
             } catch (ApplyConflictException e) {
