@@ -21,6 +21,11 @@ scenarios:
   - create pv $ns-block: {spec: {volumeMode: Block}}
   - create pv $ns-shared: {spec: {accessModes: [ReadOnlyMany]}}
   - create pvc data
+  binds only the same attributes class:
+  - create pv $ns-plain
+  - create pv $ns-gold: {spec: {volumeAttributesClassName: gold, capacity: {storage: 2Gi}}}
+  - create pvc named: {spec: {volumeName: $ns-gold}}
+  - create pvc data: {spec: {volumeAttributesClassName: gold}}
   a claim names its volume:
   - create pvc data: &named {spec: {volumeName: $ns}}
   - create pv $ns

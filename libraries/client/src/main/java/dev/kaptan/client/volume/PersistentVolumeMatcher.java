@@ -67,6 +67,7 @@ public final class PersistentVolumeMatcher {
     private static boolean fits(PersistentVolume volume, PersistentVolumeClaim claim) {
         return !OwnerReferences.isTerminating(volume)
                 && capacity(volume).compareTo(requestedBytes(claim)) >= 0
+                && hasAttributesClass(volume, claim)
                 && mode(volume.getSpec().getVolumeMode())
                         .equals(mode(claim.getSpec().getVolumeMode()));
     }
@@ -83,6 +84,12 @@ public final class PersistentVolumeMatcher {
     private static boolean hasClass(PersistentVolume volume, PersistentVolumeClaim claim) {
         return StorageClasses.of(volume)
                 .equals(Objects.requireNonNullElse(StorageClasses.of(claim), ""));
+    }
+
+    private static boolean hasAttributesClass(
+            PersistentVolume volume, PersistentVolumeClaim claim) {
+        return Objects.toString(volume.getSpec().getVolumeAttributesClassName(), "")
+                .equals(Objects.toString(claim.getSpec().getVolumeAttributesClassName(), ""));
     }
 
     private static boolean hasModes(PersistentVolume volume, PersistentVolumeClaim claim) {
@@ -104,6 +111,9 @@ public final class PersistentVolumeMatcher {
         }
         if (!hasClass(volume, claim)) {
             return "storageClassName does not match";
+        }
+        if (!hasAttributesClass(volume, claim)) {
+            return "volumeAttributesClassName does not match";
         }
         if (!mode(volume.getSpec().getVolumeMode()).equals(mode(claim.getSpec().getVolumeMode()))) {
             return "incompatible volumeMode";
