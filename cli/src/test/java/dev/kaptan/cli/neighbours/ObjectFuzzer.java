@@ -84,7 +84,10 @@ final class ObjectFuzzer {
             var object = objects.get(i);
             if (responses.get(i).code() == 201) {
                 accepted.add(object.path() + "/" + object.name());
-            } else if (responses.get(i).code() >= 500) {
+            } else if (responses.get(i).code() >= 500
+                    && !responses.get(i).text().contains("resource name")) {
+                // Upstream, too, returns 500 for a malformed runtimeClassName.
+
                 errors.add(responses.get(i).text() + "\n  for " + object.json());
             }
         }

@@ -2,6 +2,7 @@ package dev.kaptan.cel;
 
 import dev.kaptan.api.model.custom.value.CorrelatedValue;
 import dev.kaptan.api.model.custom.value.StructuralSchema;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.rule.CelRuleValidator;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
@@ -19,6 +20,18 @@ import java.util.List;
  * Compiles and evaluates the Common Expression Language (CEL) validation rules of custom resources.
  */
 public final class CelValidationRuleCompiler implements ValidationRuleCompiler {
+
+    private final KubernetesRelease release;
+
+    /** Creates a compiler for the default release. */
+    public CelValidationRuleCompiler() {
+        this(KubernetesRelease.DEFAULT);
+    }
+
+    /** Creates a compiler whose rules report violations with the messages of the release. */
+    public CelValidationRuleCompiler(KubernetesRelease release) {
+        this.release = release;
+    }
 
     @Override
     public List<Cause> validateDeclarations(ObjectNode schema, String path) {
@@ -69,8 +82,8 @@ public final class CelValidationRuleCompiler implements ValidationRuleCompiler {
         }
         StructuralSchema structure = StructuralSchema.of(schema);
         return (object, old) -> {
-            RuleViolationCollector errors =
-                    RuleEvaluator.of(rules, object, CorrelatedValue.of(structure, object, old));
+            var errors = new RuleViolationCollector(release);
+            RuleEvaluator.run(rules, object, CorrelatedValue.of(structure, object, old), errors);
             return new ValidationResult(errors.causes(), errors.warnings());
         };
     }

@@ -47,20 +47,24 @@ final class RuleEvaluator {
         }
     }
 
-    private final RuleViolationCollector errors = new RuleViolationCollector();
+    private final RuleViolationCollector errors;
     private long remainingBudget = PER_OBJECT_BUDGET;
 
-    private RuleEvaluator() {}
+    private RuleEvaluator(RuleViolationCollector errors) {
+        this.errors = errors;
+    }
 
-    static RuleViolationCollector of(
-            RuleTree rules, JsonNode object, @Nullable CorrelatedValue pair) {
-        var run = new RuleEvaluator();
+    static void run(
+            RuleTree rules,
+            JsonNode object,
+            @Nullable CorrelatedValue pair,
+            RuleViolationCollector errors) {
+        var run = new RuleEvaluator(errors);
         try {
             run.visit(rules, "", new Correlation(pair, pair), object);
         } catch (BudgetExhaustedException exhaustedException) {
             // Skip the remaining rules. The budget error is already recorded.
         }
-        return run.errors;
     }
 
     private void visit(RuleTree tree, String path, Correlation correlation, JsonNode value) {
@@ -189,7 +193,12 @@ final class RuleEvaluator {
                         : path.isEmpty() ? field : path + "." + field;
         boolean ratcheted = !rule.usesOldSelf() && correlation.isUnchanged();
         errors.addViolation(
-                place, value, rule.declaration(), message(rule, variables, path, type), ratcheted);
+                place,
+                type,
+                value,
+                rule.declaration(),
+                message(rule, variables, path, type),
+                ratcheted);
     }
 
     private @Nullable Object evaluate(

@@ -1,5 +1,7 @@
 package dev.kaptan.cel;
 
+import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
@@ -16,6 +18,12 @@ final class RuleViolationCollector {
 
     private final List<Cause> causes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+
+    private final KubernetesRelease release;
+
+    RuleViolationCollector(KubernetesRelease release) {
+        this.release = release;
+    }
 
     List<Cause> causes() {
         return causes;
@@ -37,8 +45,13 @@ final class RuleViolationCollector {
 
     /** Adds a rule violation. */
     void addViolation(
-            String path, JsonNode value, ValidationRule rule, String detail, boolean ratcheted) {
-        Cause cause = cause(formatPath(path), value, rule, detail);
+            String path,
+            String type,
+            JsonNode value,
+            ValidationRule rule,
+            String detail,
+            boolean ratcheted) {
+        Cause cause = cause(formatPath(path), shown(type, value), rule, detail);
         if (ratcheted) {
             warnings.add(cause.field() + ": " + cause.message());
         } else {
@@ -46,20 +59,26 @@ final class RuleViolationCollector {
         }
     }
 
-    private static Cause cause(String path, JsonNode value, ValidationRule rule, String detail) {
-        String scalar = value.isContainer() ? "" : " " + value;
+    /** Kubernetes 1.34 shows the schema type. Later releases show the value if it is a scalar. */
+    private String shown(String type, JsonNode value) {
+        if (!release.isAtLeast(KubernetesRelease.V1_35)) {
+            return ": \"" + type + "\"";
+        }
+        return type.equals("object") || type.equals("array")
+                ? ""
+                : ": " + ErrorValueFormatter.format(value);
+    }
+
+    private static Cause cause(String path, String shown, ValidationRule rule, String detail) {
         return switch (rule.reason()) {
             case "FieldValueForbidden" ->
                     new Cause("FieldValueForbidden", "Forbidden: " + detail, path);
             case "FieldValueRequired" ->
                     new Cause("FieldValueRequired", "Required value: " + detail, path);
             case "FieldValueDuplicate" ->
-                    new Cause("FieldValueDuplicate", "Duplicate value:" + scalar, path);
+                    new Cause("FieldValueDuplicate", "Duplicate value" + shown, path);
             case null, default ->
-                    new Cause(
-                            "FieldValueInvalid",
-                            "Invalid value:" + scalar + (scalar.isEmpty() ? " " : ": ") + detail,
-                            path);
+                    new Cause("FieldValueInvalid", "Invalid value" + shown + ": " + detail, path);
         };
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.cel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,35 @@ class CelValidationRuleCompilerTest {
         assertThat(check(immutable, "1", "1")).isEmpty();
         assertThat(check(immutable, "2", "1"))
                 .containsExactly("spec.v: Invalid value: 2: failed rule: self == oldSelf");
+    }
+
+    @Test
+    void showsTheTypeInKubernetes134AndScalarValuesLater() {
+        var schema =
+                json(
+                        "{\"type\": \"object\", \"properties\": {\"a\": %s, \"b\": %s}}"
+                                .formatted(
+                                        rule("\"type\": \"string\"", "false"),
+                                        rule("\"type\": \"object\"", "false")));
+        var object = json("{\"a\": \"x\", \"b\": {}}");
+        assertThat(
+                        new CelValidationRuleCompiler(KubernetesRelease.V1_34)
+                                .compile(schema)
+                                .check(object, null)
+                                .causes())
+                .extracting(Cause::message)
+                .containsExactly(
+                        "Invalid value: \"string\": failed rule: false",
+                        "Invalid value: \"object\": failed rule: false");
+        assertThat(
+                        new CelValidationRuleCompiler(KubernetesRelease.V1_35)
+                                .compile(schema)
+                                .check(object, null)
+                                .causes())
+                .extracting(Cause::message)
+                .containsExactly(
+                        "Invalid value: \"x\": failed rule: false",
+                        "Invalid value: failed rule: false");
     }
 
     @Test

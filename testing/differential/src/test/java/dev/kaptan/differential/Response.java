@@ -6,6 +6,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * An API server's response.
@@ -14,6 +17,9 @@ import java.util.List;
  * @param body the JSON body, or a string node if the body is not JSON
  */
 public record Response(int code, List<String> warnings, JsonNode body) {
+    /** Separates the messages of one field in an {@link #outcome}. */
+    public static final String SEPARATOR = " | ";
+
     public boolean isSuccess() {
         return code / 100 == 2;
     }
@@ -28,9 +34,28 @@ public record Response(int code, List<String> warnings, JsonNode body) {
 
     /**
      * Returns what is compared: the code, the warnings in any order, and the object of a success.
-     * Of a failure, it has the reason and the field of each cause, but no message.
+     * Of a failure, it has the reason, the message up to its causes, and the messages of the causes
+     * by their field.
      */
     public ObjectNode outcome() {
+        var outcome = outcomeWithoutMessages();
+        if (isSuccess()) {
+            return outcome;
+        }
+        var messages = new TreeMap<String, Set<String>>();
+        for (var cause : Json.objectsAt(body, "details", "causes")) {
+            messages.computeIfAbsent(Json.text(cause, "field"), field -> new TreeSet<>())
+                    .add(Json.text(cause, "message"));
+        }
+        messages.forEach((field, texts) ->
+                Json.ensureObject(outcome, "causes").put(field, String.join(SEPARATOR, texts)));
+        return outcome.put(
+                "message",
+                Json.text(body, "message").replaceFirst("(?s)(?<=\" is invalid): .*", ""));
+    }
+
+    /** Like {@link #outcome}, but a failure has only its reason and the field of each cause. */
+    public ObjectNode outcomeWithoutMessages() {
         var outcome = Json.object().put("code", code);
         warnings.forEach(warning -> Json.ensureObject(outcome, "warnings").put(warning, true));
         if (isSuccess()) {

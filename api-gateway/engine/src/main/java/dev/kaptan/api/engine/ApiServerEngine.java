@@ -96,7 +96,6 @@ import dev.kaptan.api.model.custom.CrdValidator;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.CelValidationRuleCompiler;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
@@ -112,8 +111,6 @@ import java.util.List;
 final class ApiServerEngine implements ApiServer {
 
     private static final int RETRY_AFTER_SECONDS = 1;
-
-    private static final ValidationRuleCompiler RULES = new CelValidationRuleCompiler();
 
     private final ResourceRegistry registry;
 
@@ -209,7 +206,7 @@ final class ApiServerEngine implements ApiServer {
                         registry,
                         pipeline,
                         deletion,
-                        RULES,
+                        new CelValidationRuleCompiler(config.apis().release()),
                         new CrdConverterFactory(
                                 new WebhookEndpointResolver(resources, config.webhooks()),
                                 config.webhooks(),
@@ -222,7 +219,8 @@ final class ApiServerEngine implements ApiServer {
      * which the model module cannot do itself.
      */
     private static Kinds builtInKinds(KubernetesRelease release) {
-        var crds = new CrdStrategy(new CrdValidator(RULES));
+        var rules = new CelValidationRuleCompiler(release);
+        var crds = new CrdStrategy(new CrdValidator(rules));
         var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::validate);
         var kinds = new ArrayList<Kind>();
         for (Kind kind : BuiltInKinds.kinds(release).all()) {
@@ -233,7 +231,7 @@ final class ApiServerEngine implements ApiServer {
                         default -> kind;
                     });
         }
-        kinds.addAll(MetricsKinds.all(release, RULES));
+        kinds.addAll(MetricsKinds.all(release, rules));
         return new Kinds(release, kinds);
     }
 
@@ -431,7 +429,7 @@ final class ApiServerEngine implements ApiServer {
                     ApiException.serverTimeout(
                             info.apiGroup(), info.resource(), info.verb(), RETRY_AFTER_SECONDS);
             case COMPACTED -> ApiException.expired(String.valueOf(e.getMessage()));
-            case REJECTED -> ApiException.storageError(String.valueOf(e.getMessage()));
+            case REJECTED -> ApiException.unclassified(String.valueOf(e.getMessage()));
         };
     }
 

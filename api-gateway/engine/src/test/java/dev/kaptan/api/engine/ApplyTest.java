@@ -92,6 +92,14 @@ class ApplyTest {
         assertThat(cluster.failure(apply(DEPLOYMENTS + "web", "owner", deployment("replicas: 2"))))
                 .hasMessageEndingWith(
                         "conflict with \"scaler\" with subresource \"scale\": .spec.replicas");
+
+        cluster.send(
+                apply(
+                        scale,
+                        "scaler",
+                        "{apiVersion: autoscaling/v1, kind: Scale, spec: {replicas: 4}}"));
+        assertThat(Json.at(cluster.get(DEPLOYMENTS + "web"), "spec", "replicas").asInt())
+                .isEqualTo(4);
     }
 
     @Test
@@ -208,7 +216,7 @@ class ApplyTest {
                                         + " {}}"));
         assertThat(unknown)
                 .hasMessage(
-                        "failed to create typed patch object (default/a; v1, Kind=ConfigMap):"
+                        "failed to create typed patch object (/a; /v1, Kind=ConfigMap):"
                                 + " .date: field not declared in schema");
     }
 

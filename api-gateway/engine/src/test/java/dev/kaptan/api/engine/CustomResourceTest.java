@@ -4,7 +4,9 @@ import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,32 @@ class CustomResourceTest {
         assertThat(Json.at(stored, "metadata", "generation").asInt()).isEqualTo(1);
         assertThat(cluster.get(TABS + "/a")).isEqualTo(stored);
         assertThat(cluster.get(TABS).path("kind").asString()).isEqualTo("CronTabList");
+    }
+
+    @Test
+    void listsThatBeganBeforeACrdChangedGoOnUntilCompaction() {
+        testCrds.serve(TestCrds.crd("crontabs"));
+        cluster.post(TABS, tab("a", 1));
+        cluster.post(TABS, tab("b", 1));
+        ObjectNode first = cluster.get(TABS + "?limit=1");
+        String next = TABS + "?limit=1&continue=" + Json.text(first, "metadata", "continue");
+        String exact =
+                TABS
+                        + "?resourceVersionMatch=Exact&resourceVersion="
+                        + Json.text(first, "metadata", "resourceVersion");
+        cluster.delete(TABS + "/b");
+        cluster.merge(
+                TestCrds.PATH + "/crontabs.example.com",
+                "{\"spec\": {\"names\": {\"listKind\": \"Tabs\"}}}");
+        Polling.await("the changed CRD")
+                .until(() -> Json.text(cluster.get(TABS), "kind").equals("Tabs"));
+
+        assertThat(cluster.get(next).findValuesAsString("name")).containsExactly("b");
+        assertThat(cluster.get(exact).findValuesAsString("name")).containsExactly("a", "b");
+
+        ((InMemoryKeyValueStore) cluster.store).compact(cluster.store.currentRevision());
+        assertThat(testCrds.codeOf(next)).isEqualTo(410);
+        assertThat(testCrds.codeOf(exact)).isEqualTo(410);
     }
 
     @Test

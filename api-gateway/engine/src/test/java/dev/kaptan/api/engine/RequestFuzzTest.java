@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 
 /**
  * Verifies that any request either gets a client error or round-trips what it wrote. {@code
@@ -43,8 +44,12 @@ class RequestFuzzTest {
 
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
 
-    /** Upstream also responds with 500 to apply configurations with unknown fields. */
-    private static final String UNTYPED = "failed to create typed patch object";
+    /** The invalid requests to which upstream also responds with 500. */
+    private static final Pattern UNCLASSIFIED =
+            Pattern.compile(
+                    "failed to create typed patch object|resourceVersion should not be"
+                        + " set|strconv.ParseUint|declared merge key|duplicate nodePort|resource"
+                        + " name|target\\.(kind|name): ");
 
     private static final List<String> PATCHES =
             List.of(
@@ -278,7 +283,7 @@ class RequestFuzzTest {
             var call = new Call(method, path, type, "application/json", "", TestServer.ADMIN);
             response = cluster.send(call, body);
         } catch (ApiException rejected) {
-            if (!rejected.getMessage().startsWith(UNTYPED)) {
+            if (!UNCLASSIFIED.matcher(rejected.getMessage()).find()) {
                 assertThat(rejected.code()).as(what).isBetween(400, 499);
             }
             assertThat(rejected.getMessage()).as(what).isNotBlank();

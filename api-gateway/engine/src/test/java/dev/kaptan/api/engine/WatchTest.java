@@ -101,6 +101,24 @@ class WatchTest {
     }
 
     @Test
+    void aBookmarkIsAnEmptyObjectOfItsKind() throws Exception {
+        String path =
+                "/apis/apps/v1/deployments?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true";
+        try (var watch = new BackgroundWatch(cluster, path, "application/json")) {
+            var bookmark = watch.next().get("object");
+            assertThat(bookmark.get("metadata").propertyNames())
+                    .containsExactly("resourceVersion", "annotations");
+            assertThat(bookmark.get("spec"))
+                    .isEqualTo(
+                            Json.parse(
+                                    """
+                                    {"selector": null, "strategy": {}, "template": {"metadata": {}, "spec": {"containers": null}}}\
+                                    """));
+            assertThat(bookmark.get("status")).isEqualTo(Json.object());
+        }
+    }
+
+    @Test
     void sendsABookmarkOnTimeout() throws Exception {
         create("a");
         try (var watch = watch("&timeoutSeconds=1&allowWatchBookmarks=true")) {

@@ -44,6 +44,9 @@ public final class UrlFunctions {
     private static final Pattern HOST = Pattern.compile("(\\[[^\\]]*\\]|[^:]*)(?::([0-9]*))?");
     private static final Pattern ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
 
+    private static final Pattern NOT_IN_HOST = Pattern.compile("[ #\\\\^`{|}]");
+    private static final Pattern USER_INFO = Pattern.compile("[-\\w.:~!$&'()*+,;=%@]*");
+
     private UrlFunctions() {}
 
     static void addTo(FunctionLibrary library) {
@@ -128,8 +131,20 @@ public final class UrlFunctions {
             String port = host.substring(Math.max(host.lastIndexOf(':'), 0));
             throw parseError(text, "invalid port \"" + port + "\" after host");
         }
-        if (host.contains(" ")) {
-            throw parseError(text, "invalid character \" \" in host name");
+        Matcher invalid = NOT_IN_HOST.matcher(host);
+        if (invalid.find()) {
+            throw parseError(
+                    text,
+                    "invalid character " + GoStrings.quote(invalid.group()) + " in host name");
+        }
+        if (!USER_INFO
+                .matcher(authority.substring(0, authority.length() - host.length()))
+                .matches()) {
+            throw parseError(text, "net/url: invalid userinfo");
+        }
+        Matcher escape = ESCAPE.matcher(authority);
+        if (escape.find()) {
+            throw parseError(text, "invalid URL escape \"" + escape.group() + "\"");
         }
         return host;
     }

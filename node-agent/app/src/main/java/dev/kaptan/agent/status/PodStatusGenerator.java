@@ -44,7 +44,7 @@ public final class PodStatusGenerator {
                         .withContainerStatuses(mains)
                         .withEphemeralContainerStatuses(
                                 statuses.of(PodContainer.ephemeralContainers(pod)))
-                        .withQosClass(PodQos.of(pod).apiName())
+                        .withQosClass(qosClass(pod))
                         .withObservedGeneration(pod.getMetadata().getGeneration());
         keepClaims(status, pod.getStatus());
         addIp(status, ip(input));
@@ -111,7 +111,7 @@ public final class PodStatusGenerator {
                 .withPhase(PodPhaseCalculator.FAILED)
                 .withReason(reason)
                 .withMessage("Pod was rejected: " + why)
-                .withQosClass(PodQos.of(pod).apiName())
+                .withQosClass(qosClass(pod))
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
     }
@@ -127,5 +127,11 @@ public final class PodStatusGenerator {
     /** Returns whether the new status differs from the old one. */
     public static boolean differs(@Nullable PodStatus old, PodStatus fresh) {
         return old == null || !old.equals(fresh);
+    }
+
+    /** The field is immutable, and a client may have set it when it created the Pod. */
+    private static String qosClass(Pod pod) {
+        var stored = pod.getStatus() == null ? null : pod.getStatus().getQosClass();
+        return stored == null || stored.isEmpty() ? PodQos.of(pod).apiName() : stored;
     }
 }

@@ -60,12 +60,26 @@ final class CaseGenerator {
      * Returns the example's cases, creates first. Each operation starts with the unedited example.
      */
     List<Case> generate(Example example) {
+        return generate(example, each -> true);
+    }
+
+    /** Returns the cases with plausible or declared values, of which many succeed. */
+    List<Case> plausible(Example example) {
+        return generate(example, Variation::isPlausible).stream()
+                .filter(each -> !each.operation().equals(Case.TABLE))
+                .toList();
+    }
+
+    private List<Case> generate(Example example, Predicate<Variation> wanted) {
         var object = example.object();
         if (!example.status().isMissingNode()) {
             object.set("status", example.status());
         }
         var type = schemas.of(example.apiVersion(), example.kind());
-        var variations = variations(example, new Place("", type, object, List.of()));
+        var variations =
+                variations(example, new Place("", type, object, List.of())).stream()
+                        .filter(wanted)
+                        .toList();
         var cases = new LinkedHashSet<Case>();
         add(
                 cases,

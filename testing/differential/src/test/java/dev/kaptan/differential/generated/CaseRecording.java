@@ -1,8 +1,10 @@
 package dev.kaptan.differential.generated;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.Observation;
+import dev.kaptan.differential.Response;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,12 +17,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Upstream's results for the cases of one example. An edited case is stored as the changes to the
  * result of its unedited one.
  */
 record CaseRecording(Example example, Map<Case, Observation> results) {
+    private static final Pattern SHOWN_OBJECT =
+            Pattern.compile("^(\\w+ value): (null|\\{.*}|\\[.*])(?=: |$)");
+
+    /** What differs between two instances of one error or warning. */
+    private static final Pattern INSTANCE =
+            Pattern.compile(
+                    "\\[[^]]*]|\\\\?\".*?\\\\?\"|-?\\d+|spec\\.(jobTemplate\\.spec\\.)?template\\.");
+
     /** Runs the cases on a server. */
     static CaseRecording run(ApiClient server, Example example, Collection<Case> cases) {
         var session = new ExampleSession(server, example);
@@ -69,7 +81,7 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
 
     /**
      * Runs the same cases on Kaptan. Two refusals are equal if they have the same code and a field
-     * in common, because one error often causes more.
+     * in common, and each such field has a message in common, because one error often causes more.
      */
     List<Difference> compareWith(ApiClient kaptan) {
         var theirs = run(kaptan, example, results.keySet()).results();
@@ -83,15 +95,36 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
         return differences;
     }
 
-    private static List<Difference> compare(Observation upstream, Observation kaptan, String name) {
+    static List<Difference> compare(Observation upstream, Observation kaptan, String name) {
         boolean isSameCode = upstream.leaves().get("code").equals(kaptan.leaves().get("code"));
         if (isSameCode && !Collections.disjoint(causes(upstream), causes(kaptan))) {
-            return List.of();
+            return upstream.compareWith(kaptan, name).stream()
+                    .filter(CaseRecording::isInWording)
+                    .toList();
         }
         if (isSameCode && causes(upstream).equals(causes(kaptan))) {
             return upstream.compareWith(kaptan, name);
         }
         return List.of(new Difference(name, "code", verdict(upstream), verdict(kaptan)));
+    }
+
+    private static boolean isInWording(Difference difference) {
+        return (difference.path().startsWith("causes.") || difference.path().equals("message"))
+                && !difference.upstream().equals(Difference.ABSENT)
+                && !difference.kaptan().equals(Difference.ABSENT)
+                && Collections.disjoint(
+                        messages(difference.upstream()), messages(difference.kaptan()));
+    }
+
+    /**
+     * Returns the first line of each message in a leaf. It omits the objects that a message shows,
+     * which upstream prints with the field names of its internal Go types.
+     */
+    private static List<String> messages(String leaf) {
+        return Stream.of(Json.parse(leaf).asString().split(Pattern.quote(Response.SEPARATOR)))
+                .map(message -> message.lines().findFirst().orElse(""))
+                .map(message -> SHOWN_OBJECT.matcher(message).replaceFirst("$1: <object>"))
+                .toList();
     }
 
     private static String verdict(Observation result) {
@@ -104,21 +137,29 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
 
     /**
      * Returns the unedited cases, and the first case of each result that is new to {@code seen}: of
-     * each cause and each warning.
+     * each cause, each message and each warning.
      */
     CaseRecording select(Set<Object> seen) {
         var selected = new LinkedHashMap<Case, Observation>();
         results.forEach((each, result) -> {
-            boolean isNew =
-                    result.leaves().keySet().stream()
-                            .filter(path ->
-                                    path.startsWith("causes.") || path.startsWith("warnings."))
-                            .map(path ->
-                                    seen.add(
-                                            path.replaceAll(
-                                                    "\\[[^]]*]|\\\\\".*?\\\\\"|spec\\.(jobTemplate\\.spec\\.)?template\\.",
-                                                    "")))
-                            .reduce(false, Boolean::logicalOr);
+            boolean isNew = false;
+            for (var leaf : result.leaves().entrySet()) {
+                if (leaf.getKey().matches("(?s)(causes|warnings)\\..*")) {
+                    isNew |= seen.add(INSTANCE.matcher(leaf.getKey()).replaceAll(""));
+                }
+                if (leaf.getKey().matches("(?s)causes\\..*|message")) {
+                    // The same message for a field of the same name is the same rule.
+                    var field =
+                            INSTANCE.matcher(leaf.getKey())
+                                    .replaceAll("")
+                                    .replaceFirst(".*\\.", "");
+                    isNew |=
+                            seen.add(
+                                    field
+                                            + INSTANCE.matcher(messages(leaf.getValue()).getFirst())
+                                                    .replaceAll(""));
+                }
+            }
             if (isNew || each.edits().isEmpty()) {
                 selected.put(each, result);
             }

@@ -81,7 +81,7 @@ final class ScenarioRun {
 
     /** Other responses than those to a deletion show the object that is observed anyway. */
     private ObjectNode outcome(Step step, Response response) {
-        var outcome = response.outcome();
+        var outcome = response.outcomeWithoutMessages();
         outcome.remove("object");
         if (!response.isSuccess()) {
             outcome.put("message", view.masked(Json.text(response.body(), "message")));

@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quota.ResourceAmounts;
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
@@ -76,8 +77,15 @@ public final class RuntimeClassAdmission
     /** Returns the Pod's RuntimeClass, or null if it specifies none. */
     private @Nullable ObjectNode runtimeClass(AdmissionRequest request) {
         String name = Json.text(request.requireObject(), "spec", "runtimeClassName");
-        if (name.isEmpty()) {
+        if (!request.requireObject().path("spec").hasNonNull("runtimeClassName")) {
             return null;
+        }
+        if (name.isEmpty()
+                || name.contains("/")) { // Upstream's client does not look up such a name.
+            throw ApiException.unclassified(
+                    name.isEmpty()
+                            ? "resource name may not be empty"
+                            : "invalid resource name \"" + name + "\": [may not contain '/']");
         }
         ServedResource classes = registry.current().find("node.k8s.io", "v1", "runtimeclasses");
         StoredObject found = classes == null ? null : classes.read(classes.key("", name));

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.registry;
 
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
@@ -102,6 +103,11 @@ public final class ServedResource {
      */
     public WatchCache cache() {
         return storedResource.cache();
+    }
+
+    /** Returns the stored objects as of a revision, or null if it is no longer retained. */
+    public @Nullable CacheSnapshot exactly(long revision) {
+        return storedResource.exactly(revision);
     }
 
     /** Converts a cached object to this version. */

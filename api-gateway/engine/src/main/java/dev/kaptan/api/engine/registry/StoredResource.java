@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.SelectableFieldIndex;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
@@ -112,6 +113,17 @@ final class StoredResource implements AutoCloseable {
             }
         }
         return started;
+    }
+
+    /**
+     * Returns the state at a revision, or null if it is no longer retained. Each change of a CRD
+     * starts a new cache, so older states of custom resources come from the store.
+     */
+    @Nullable CacheSnapshot exactly(long revision) {
+        CacheSnapshot state = cache().exactly(revision);
+        return state != null || versions.getFirst().strategy().customSchema() == null
+                ? state
+                : CacheSnapshot.read(storage.store(), prefix, revision, this::cached);
     }
 
     /** Returns the cached object if it is provably the latest, otherwise null. */

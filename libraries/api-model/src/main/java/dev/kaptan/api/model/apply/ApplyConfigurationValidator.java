@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.apply;
 
+import dev.kaptan.api.model.json.GoValueFormatter;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.schema.Schema.ListType;
 
@@ -47,11 +48,19 @@ final class ApplyConfigurationValidator {
             case OBJECT -> validateObject(value, schema, path);
             case ARRAY -> validateList(value, schema, path);
             case INTEGER, NUMBER ->
-                    expect(value.isNumber(), "numeric (int or float)", goTypeName(value), path);
-            case BOOLEAN -> expect(value.isBoolean(), "boolean", goTypeName(value), path);
+                    expect(
+                            value.isNumber(),
+                            "numeric (int or float)",
+                            GoValueFormatter.typeOf(value),
+                            path);
+            case BOOLEAN -> expect(value.isBoolean(), "boolean", boxed(value), path);
             case STRING -> {
                 boolean free = schema.definition().endsWith(".Quantity");
-                expect(value.isString() || free, "string", value.toString(), path);
+                expect(
+                        value.isString() || free,
+                        "string",
+                        "&value.valueUnstructured{Value:" + value + "}",
+                        path);
             }
             case ANY -> {}
         }
@@ -63,20 +72,13 @@ final class ApplyConfigurationValidator {
         }
     }
 
-    /** Returns Go's name for the type of a decoded value. */
-    private static String goTypeName(JsonNode value) {
-        return switch (value.getNodeType()) {
-            case STRING -> "string";
-            case BOOLEAN -> "bool";
-            case NUMBER -> value.isIntegralNumber() ? "int64" : "float64";
-            case ARRAY -> "[]interface {}";
-            default -> "map[string]interface {}";
-        };
+    private static String boxed(JsonNode value) {
+        return "&{" + GoValueFormatter.of(value) + "}";
     }
 
     private void validateObject(JsonNode value, Schema schema, String path) {
         if (!value.isObject()) {
-            expect(false, "map", value.toString(), path);
+            expect(false, "map", boxed(value), path);
             return;
         }
         for (var entry : value.properties()) {
@@ -92,7 +94,7 @@ final class ApplyConfigurationValidator {
 
     private void validateList(JsonNode value, Schema schema, String path) {
         if (!value.isArray()) {
-            expect(false, "list", value.toString(), path);
+            expect(false, "list", boxed(value), path);
             return;
         }
         Set<PathElement> seen = new HashSet<>();
@@ -101,7 +103,7 @@ final class ApplyConfigurationValidator {
             if (schema.listType() != ListType.ATOMIC) {
                 PathElement element = element(schema, value.get(i), i, path);
                 if (element == null) {
-                    continue;
+                    return; // Upstream reports only the first element without a key.
                 }
                 if (!seen.add(element)) {
                     errors.add(path + ": duplicate entries for key " + element.displayName());
@@ -113,6 +115,19 @@ final class ApplyConfigurationValidator {
     }
 
     private @Nullable PathElement element(Schema schema, JsonNode item, int index, String path) {
+        if (schema.listType() == ListType.SET && item.isContainer()) {
+            errors.add(
+                    "%s: element %d: %s"
+                            .formatted(
+                                    path,
+                                    index,
+                                    item.isObject()
+                                            ? "associative list without keys has an element that's"
+                                                    + " a map type"
+                                            : "not supported: associative list with lists as"
+                                                    + " elements"));
+            return null;
+        }
         try {
             return PathElement.ofItem(schema, item);
         } catch (IllegalArgumentException e) {

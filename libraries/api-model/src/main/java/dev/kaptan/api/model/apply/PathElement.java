@@ -71,7 +71,11 @@ record PathElement(String text) implements Comparable<PathElement> {
             return normalize(value);
         }
         Schema field = items == null ? null : items.property(name);
-        return field == null ? null : field.defaultValue();
+        if (items == null || field == null) {
+            return null;
+        }
+        // In upstream's schemas, a field that Go always writes defaults to its zero value.
+        return field.defaultValue() == null ? items.zeroValues().get(name) : field.defaultValue();
     }
 
     /** Normalizes numbers so that 1.0 and 1 are the same key. */

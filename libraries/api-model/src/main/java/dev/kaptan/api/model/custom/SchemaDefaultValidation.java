@@ -26,6 +26,8 @@ import java.util.function.UnaryOperator;
  */
 final class SchemaDefaultValidation {
 
+    private static final String INT_OR_STRING = "x-kubernetes-int-or-string";
+
     private final ValidationRuleCompiler rules;
 
     private SchemaDefaultValidation(ValidationRuleCompiler rules) {
@@ -90,7 +92,16 @@ final class SchemaDefaultValidation {
         }
         if (field.errorCount() == before) {
             ListUniquenessValidation.validate(schema, field);
-            field.addAll(SchemaValueValidator.validate(schema, value, null, field.path()));
+            // Upstream does not check the type of an int-or-string default.
+            field.addAll(
+                    SchemaValueValidator.validate(
+                            json.has(INT_OR_STRING)
+                                    ? StructuralSchema.of(
+                                            ((ObjectNode) json).deepCopy().without(INT_OR_STRING))
+                                    : schema,
+                            value,
+                            null,
+                            field.path()));
         }
         if (field.errorCount() == before
                 && !json.findValues("x-kubernetes-validations").isEmpty()) {

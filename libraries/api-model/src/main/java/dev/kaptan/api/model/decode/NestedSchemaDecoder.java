@@ -40,6 +40,11 @@ final class NestedSchemaDecoder {
     }
 
     private static void decodeBelow(JsonNode schema, Schema type) {
+        if (schema instanceof ObjectNode parent
+                && !parent.path("items").isObject()
+                && parent.path("items").isEmpty()) {
+            parent.remove("items"); // Upstream drops a scalar and an empty list.
+        }
         for (String keyword : List.of("items", "additionalProperties")) {
             if (schema.get(keyword) instanceof ObjectNode nested) {
                 FieldTypeChecker.check(nested, type);

@@ -28,4 +28,16 @@ public final class GoValueFormatter {
             default -> value.asString();
         };
     }
+
+    /** Returns Go's name for the type of a decoded value. */
+    public static String typeOf(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case STRING -> "string";
+            case BOOLEAN -> "bool";
+            case NUMBER -> value.isIntegralNumber() ? "int64" : "float64";
+            case ARRAY -> "[]interface {}";
+            case NULL -> "<nil>";
+            default -> "map[string]interface {}";
+        };
+    }
 }

@@ -63,7 +63,9 @@ final class FieldFormatValidation {
             field.limitLength(MAX_DRIVER_NAME_LENGTH);
         }
         String name = alsoEmpty ? format.substring(0, format.length() - 1) : format;
-        field.check(value -> formatErrors(name, value));
+        field.check(
+                name.equals("provisioner") ? field.text().toLowerCase(Locale.ROOT) : field.text(),
+                value -> formatErrors(name, value));
     }
 
     private static List<String> formatErrors(String format, String value) {
@@ -73,7 +75,7 @@ final class FieldFormatValidation {
             case "label-key" -> NameValidation.qualifiedName(value);
             case "label-value" -> NameValidation.labelValue(value);
             case "path-segment" -> NameValidation.pathSegment(value);
-            case "provisioner" -> NameValidation.qualifiedName(value.toLowerCase(Locale.ROOT));
+            case "provisioner" -> NameValidation.qualifiedName(value);
             case "subdomain" -> NameValidation.dnsSubdomain(value);
             case "subdomains" ->
                     Arrays.stream(value.split("/", -1))

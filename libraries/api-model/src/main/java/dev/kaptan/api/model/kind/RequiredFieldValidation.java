@@ -94,6 +94,7 @@ final class RequiredFieldValidation {
     private static void reportMissing(FieldRule rule, @Nullable Schema schema, Field field) {
         switch (rule.qualifier()) {
             case "label-key" -> field.check(NameValidation::qualifiedName);
+            case "named" -> field.required(rule.name() + " is not specified");
             case "pairs" -> field.required("must contain at least one key/value pair");
             case "subdomain" -> field.check(NameValidation::dnsSubdomain);
             case "label" -> field.check(NameValidation::dnsLabel);

@@ -19,7 +19,9 @@ public final class ConditionValidation {
         for (Field condition : conditions.items()) {
             condition.get("type").check(NameValidation::qualifiedName);
             condition.get("status").requireOneOf("False", "True", "Unknown");
-            condition.get("observedGeneration").requireNonNegative();
+            condition
+                    .get("observedGeneration")
+                    .requireBetween(0, Long.MAX_VALUE, "must be greater than or equal to zero");
             condition.get("lastTransitionTime").require();
             condition.get("reason").checkRequired(ConditionValidation::reason);
             condition.get("reason").limitLength(MAX_REASON_LENGTH);
@@ -33,6 +35,10 @@ public final class ConditionValidation {
                 : List.of(
                         "a condition reason must start with alphabetic character, optionally"
                             + " followed by a string of alphanumeric characters or '_,:', and must"
-                            + " end with an alphanumeric character or '_'");
+                            + " end with an alphanumeric character or '_' (e.g. 'my_name',  or"
+                            + " 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or"
+                            + " 'ReasonA:ReasonB', regex used for validation is '"
+                                + REASON
+                                + "')");
     }
 }

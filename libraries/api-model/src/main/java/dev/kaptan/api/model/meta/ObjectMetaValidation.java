@@ -86,7 +86,8 @@ public final class ObjectMetaValidation {
         validateLabels(metadata.get("labels"));
         metadata.keys().stream()
                 .filter(name -> !name.equals("labels") && !name.equals("annotations"))
-                .forEach(name -> metadata.get(name).forbidden("cannot be set"));
+                .forEach(name ->
+                        metadata.get(name.equals("uid") ? "uID" : name).forbidden("cannot be set"));
     }
 
     /** Returns whether the annotations are within the size limit. */
@@ -143,7 +144,7 @@ public final class ObjectMetaValidation {
                         "deletionGracePeriodSeconds")) {
             Field field = metadata.get(name);
             if (!field.isEmpty() && !old.get("metadata", name).is(field.text())) {
-                field.invalid(field.text(), "field is immutable");
+                field.invalid("field is immutable");
             }
         }
         if (old.get("metadata").has("deletionTimestamp")) {

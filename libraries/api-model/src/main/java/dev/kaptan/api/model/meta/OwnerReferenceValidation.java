@@ -28,7 +28,7 @@ final class OwnerReferenceValidation {
     private static void validateReference(Field owner) {
         Field version = owner.get("apiVersion");
         if (!version.text().matches("([^/]*/)?[^/]+")) {
-            version.invalid("", "version must not be empty");
+            version.invalid(version.text(), "version must not be empty");
         }
         for (String name : List.of("kind", "name", "uid")) {
             owner.get(name).or("").invalidIf(owner.get(name).isEmpty(), "must not be empty");

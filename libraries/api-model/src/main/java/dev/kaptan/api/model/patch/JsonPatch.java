@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.patch;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.schema.TypeMismatchException;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * Applies JSON Patches (<a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>) as upstream
@@ -73,12 +74,7 @@ public final class JsonPatch {
     }
 
     private static JsonNode run(JsonNode document, JsonNode patch) {
-        if (!patch.isNull()
-                && !(patch.isArray() && patch.valueStream().allMatch(JsonPatch::isOperation))) {
-            throw ApiException.badRequest(
-                    "error decoding patch: json: a JSON patch must be a list of objects whose op,"
-                            + " path and from are strings");
-        }
+        requireOperations(patch);
         if (patch.size() > MAX_OPERATIONS) {
             throw ApiException.tooManyOperations(patch.size(), MAX_OPERATIONS);
         }
@@ -87,13 +83,26 @@ public final class JsonPatch {
         return run.document;
     }
 
-    private static boolean isOperation(JsonNode operation) {
-        return operation.isNull()
-                || (operation.isObject()
-                        && Stream.of("op", "path", "from")
-                                .allMatch(field ->
-                                        !operation.hasNonNull(field)
-                                                || operation.get(field).isString()));
+    private static void requireOperations(JsonNode patch) {
+        requireType(patch.isArray(), patch, "value of type []handlers.jsonPatchOp");
+        for (JsonNode operation : patch) {
+            requireType(operation.isObject(), operation, "value of type handlers.jsonPatchOp");
+            for (String name : List.of("op", "path", "from")) {
+                JsonNode value = operation.path(name);
+                requireType(
+                        value.isString() || value.isMissingNode(),
+                        value,
+                        "struct field jsonPatchOp." + name + " of type string");
+            }
+        }
+    }
+
+    private static void requireType(boolean fits, JsonNode value, String target) {
+        if (!fits && !value.isNull()) {
+            throw ApiException.badRequest(
+                    "error decoding patch: json: cannot unmarshal %s into Go %s"
+                            .formatted(TypeMismatchException.jsonType(value), target));
+        }
     }
 
     private void step(JsonNode operation) {

@@ -161,7 +161,7 @@ sealed interface ListMergeStrategy {
 
         private JsonNode keyOf(JsonNode change) {
             if (!change.has(key)) {
-                throw ApiException.badRequest(
+                throw ApiException.unclassified(
                         "map: %s does not contain declared merge key: %s"
                                 .formatted(GoValueFormatter.of(change), key));
             }

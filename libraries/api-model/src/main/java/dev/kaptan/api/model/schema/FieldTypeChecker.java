@@ -110,7 +110,7 @@ public final class FieldTypeChecker {
         boolean whole = value.isIntegralNumber();
         int bits = schema.format().equals("int32") ? 31 : 63;
         if (!whole || number.toBigInteger().bitLength() > bits) {
-            throw mismatch("number " + value.asString(), schema, fieldLocation);
+            throw mismatch("number " + value.asString(), value, schema, fieldLocation);
         }
     }
 
@@ -136,19 +136,41 @@ public final class FieldTypeChecker {
     private static void require(
             boolean fits, JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
         if (!fits) {
-            throw mismatch(TypeMismatchException.jsonType(value), schema, fieldLocation);
+            throw mismatch(TypeMismatchException.jsonType(value), value, schema, fieldLocation);
         }
     }
 
     private static TypeMismatchException mismatch(
-            String found, Schema schema, GoFieldLocation fieldLocation) {
-        String type = GoTypeNames.of(schema);
-        if (fieldLocation.path().isEmpty()) {
-            return new TypeMismatchException(
-                    "json: cannot unmarshal " + found + " into Go value of type " + type);
-        }
+            String found, JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
+        String target =
+                fieldLocation.path().isEmpty()
+                        ? "value"
+                        : "struct field " + fieldLocation.struct() + "." + fieldLocation.path();
         return new TypeMismatchException(
-                "json: cannot unmarshal %s into Go struct field %s.%s of type %s"
-                        .formatted(found, fieldLocation.struct(), fieldLocation.path(), type));
+                "json: cannot unmarshal %s into Go %s of type %s"
+                        .formatted(found, target, GoTypeNames.of(schema)),
+                conversionMessage(value, schema));
+    }
+
+    private static String conversionMessage(JsonNode value, Schema schema) {
+        String found =
+                switch (value.getNodeType()) {
+                    case OBJECT -> "map";
+                    case ARRAY -> "slice";
+                    case NUMBER -> value.isIntegralNumber() ? "int64" : "float64";
+                    default -> TypeMismatchException.jsonType(value);
+                };
+        String type = GoTypeNames.of(schema);
+        if (type.startsWith("[]") || type.startsWith("map[")) {
+            return "cannot restore %s from %s"
+                    .formatted(type.startsWith("[]") ? "slice" : "map", found);
+        }
+        if (schema.type() == Schema.ValueType.OBJECT) {
+            return "cannot restore struct from: " + found;
+        }
+        // Go can convert an integer to a string and a float to an integer, but upstream does not.
+        return found.equals(type.equals("string") ? "int64" : "float64") && !type.equals("bool")
+                ? "cannot convert %s to %s".formatted(found, type)
+                : "unrecognized type: " + type;
     }
 }

@@ -151,7 +151,8 @@ public final class ApiException extends RuntimeException {
         return failure(422, "Invalid", message, Details.of(group, kind, name, causes));
     }
 
-    private static String joined(List<Cause> causes) {
+    /** Joins field errors like upstream's aggregate error. */
+    public static String joined(List<Cause> causes) {
         var texts =
                 causes.stream()
                         .map(cause -> cause.field() + ": " + cause.message())
@@ -162,14 +163,17 @@ public final class ApiException extends RuntimeException {
                 : texts.stream().collect(Collectors.joining(", ", "[", "]"));
     }
 
-    /** Creates the 422 error for a well-formed patch that cannot be applied. */
+    /**
+     * Creates the 422 error for a well-formed patch that cannot be applied. An explanation, unless
+     * empty, becomes its cause.
+     */
     public static ApiException unprocessable(String explanation) {
         var cause = new Cause("UnexpectedServerResponse", explanation, "");
         return failure(
                 422,
                 "Invalid",
                 "the server rejected our request due to an error in our request",
-                Details.of("", "", "", List.of(cause)));
+                Details.of("", "", "", explanation.isEmpty() ? List.of() : List.of(cause)));
     }
 
     public static ApiException badRequest(String message) {
@@ -366,10 +370,10 @@ public final class ApiException extends RuntimeException {
     }
 
     /**
-     * Creates the 500 error for a write that the store rejects. As upstream, its {@code reason} is
-     * empty.
+     * Creates the 500 error, with an empty {@code reason}, that upstream returns for an error
+     * without a status, such as a write that the store rejects.
      */
-    public static ApiException storageError(String message) {
+    public static ApiException unclassified(String message) {
         return failure(500, "", message, null);
     }
 

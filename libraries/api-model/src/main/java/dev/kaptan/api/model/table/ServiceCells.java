@@ -86,7 +86,7 @@ final class ServiceCells {
             }
             ports.forEach(port -> addresses.forEach(ip -> all.add(hostPort(ip, port))));
         }
-        return shortened(all, CellFunction.NONE);
+        return shortened(all, endpoints.path("subsets").isEmpty() ? CellFunction.NONE : "");
     }
 
     private static List<String> texts(ObjectNode object, String list, String field) {

@@ -320,8 +320,8 @@ public final class Field {
         add("FieldValueDuplicate", "Duplicate value: " + shown, detail);
     }
 
-    public void notFound() {
-        add("FieldValueNotFound", "Not found: " + GoStrings.quote(text()), "");
+    public void notFound(String detail) {
+        add("FieldValueNotFound", "Not found: " + GoStrings.quote(text()), detail);
     }
 
     /** Reports an unsupported value; shows it unquoted, and the supported values in their order. */
@@ -331,11 +331,17 @@ public final class Field {
     }
 
     public void tooLong(long maxBytes) {
-        add("FieldValueTooLong", "Too long", "may not be more than " + maxBytes + " bytes");
+        add(
+                "FieldValueTooLong",
+                "Too long",
+                "may not be more than " + maxBytes + (maxBytes == 1 ? " byte" : " bytes"));
     }
 
     public void tooMany(long count, long max) {
-        add("FieldValueTooMany", "Too many: " + count, "must have at most " + max + " items");
+        add(
+                "FieldValueTooMany",
+                "Too many: " + count,
+                "must have at most " + max + (max == 1 ? " item" : " items"));
     }
 
     /**
@@ -396,7 +402,7 @@ public final class Field {
 
     public void requireOneOf(Collection<String> supported) {
         if (!supported.contains(text())) {
-            notSupported(GoStrings.quote(text()), supported.stream().sorted().toList());
+            notSupported(GoStrings.quote(text()), SupportedValues.ordered(path(), supported));
         }
     }
 
@@ -484,6 +490,7 @@ public final class Field {
 
     /** Requires embedded JSON to be an object. */
     public void requireObjectIfSet() {
-        invalidIf(isSet() && !value.isObject(), "must be a valid JSON object");
+        with(StringNode.valueOf("<value omitted>"))
+                .invalidIf(isSet() && !value.isObject(), "must be a valid JSON object");
     }
 }

@@ -25,7 +25,7 @@ public final class WebhookClientConfigValidation {
     private static void validateUrl(Field url) {
         URI uri;
         try {
-            uri = URI.create(url.text());
+            uri = URI.create(url.text().endsWith("://") ? url.text() + "/" : url.text());
         } catch (IllegalArgumentException e) {
             url.required("url must be a valid URL: " + e.getMessage() + FORMAT_HINT);
             return;
@@ -49,8 +49,9 @@ public final class WebhookClientConfigValidation {
     }
 
     private static void validateService(Field service) {
-        service.get("name").require("service name is required");
-        service.get("namespace").require("service namespace is required");
+        // Upstream swaps the paths of these two errors.
+        service.get("name").reportedAt(service.get("namespace")).require();
+        service.get("namespace").reportedAt(service.get("name")).require();
         Field port = service.get("port").or(HTTPS);
         NameValidation.portNumber(port.number())
                 .forEach(wrong -> port.invalid("port is not valid: " + wrong));

@@ -102,7 +102,6 @@ gates:
     resource.v1.AllocatedDeviceStatus: [shareID]
     resource.v1.Device: [allowMultipleAllocations]
     resource.v1.DeviceCapacity: [requestPolicy]
-    resource.v1.DeviceConstraint: [distinctAttribute]
     resource.v1.DeviceRequestAllocationResult: [consumedCapacity, shareID]
     resource.v1.DeviceSubRequest: [capacity]
     resource.v1.ExactDeviceRequest: [capacity]

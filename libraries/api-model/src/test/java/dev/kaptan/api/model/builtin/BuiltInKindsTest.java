@@ -64,6 +64,6 @@ class BuiltInKindsTest {
         assertThat(SampleObjects.validationErrors(old)).isEmpty();
         ObjectNode changed = old.deepCopy().put("value", 5);
         assertThat(SampleObjects.validationErrors(changed, old))
-                .isEqualTo("value: Invalid value: 5: field is immutable");
+                .isEqualTo("value: Forbidden: may not be changed in an update.");
     }
 }

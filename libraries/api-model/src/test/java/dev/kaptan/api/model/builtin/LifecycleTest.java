@@ -132,11 +132,11 @@ class LifecycleTest {
         ObjectNode old =
                 SampleObjects.tree(
                         "spec: {type: NodePort, clusterIP: 10.96.0.9, clusterIPs: [10.96.0.9],"
-                                + " ports: [{port: 80, protocol: TCP, nodePort: 30001}]}");
+                                + " ports: [{name: a, port: 80, protocol: TCP, nodePort: 30001}]}");
         ObjectNode changed =
                 SampleObjects.tree(
-                        "spec: {type: NodePort, ports: [{port: 80, protocol: TCP}, {port: 81,"
-                                + " protocol: TCP}]}");
+                        "spec: {type: NodePort, ports: [{name: a, port: 8080, protocol: TCP},"
+                                + " {name: b, port: 80, protocol: TCP}]}");
         SampleObjects.kind("v1", "Service").strategy().prepareForUpdate(changed, old);
         assertThat(changed.at("/spec/clusterIP").asString()).isEqualTo("10.96.0.9");
         assertThat(changed.at("/spec/ports/0/nodePort").asInt()).isEqualTo(30001);

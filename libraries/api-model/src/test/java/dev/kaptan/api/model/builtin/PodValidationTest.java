@@ -41,38 +41,38 @@ class PodValidationTest {
                         + " kernel.SEM}]}|spec.securityContext.sysctls[0].name: Invalid value:"
                         + " \"kernel.SEM\": must have at most 253 characters and match regex"
                         + " ^([a-z0-9]",
-                "containers: [{name: c, image: x}], securityContext: {sysctls: [{value: a}]}"
-                        + "|spec.securityContext.sysctls[0].name: Required value",
+                "containers: [{name: c, image: x}], securityContext: {sysctls: [{value:"
+                        + " a}]}|spec.securityContext.sysctls[0].name: Required value",
                 "containers: [{name: c, image: x}], securityContext: {sysctls: [{name: kernel.sem},"
-                        + " {name: kernel/sem}]}"
-                        + "|spec.securityContext.sysctls[1].name: Duplicate value: \"kernel.sem\"",
+                    + " {name: kernel/sem}]}|spec.securityContext.sysctls[1].name: Duplicate value:"
+                    + " \"kernel.sem\"",
                 "containers: [{image: x}]|spec.containers[0].name: Required value",
                 "containers: [{name: c, image: x, securityContext: {seccompProfile: {type:"
-                        + " Localhost}}}]|spec.containers[0].securityContext.seccompProfile"
-                        + ".localhostProfile: Required value: must be set when seccomp type is"
-                        + " Localhost",
+                    + " Localhost}}}]|spec.containers[0].securityContext.seccompProfile.localhostProfile:"
+                    + " Required value: must be set when seccomp type is Localhost",
                 "containers: [{name: c, image: x}], securityContext: {seccompProfile: {type:"
-                        + " Localhost, localhostProfile: ../x}}|spec.securityContext.seccompProfile"
-                        + ".localhostProfile: Invalid value: \"../x\": must not contain '..'",
+                    + " Localhost, localhostProfile:"
+                    + " ../x}}|spec.securityContext.seccompProfile.localhostProfile: Invalid value:"
+                    + " \"../x\": must not contain '..'",
                 "containers: [{name: c, image: x}], securityContext: {appArmorProfile: {type:"
-                        + " Unconfined, localhostProfile: x}}|spec.securityContext.appArmorProfile"
-                        + ".localhostProfile: Invalid value: \"x\": can only be set when AppArmor"
-                        + " type is Localhost",
+                    + " Unconfined, localhostProfile:"
+                    + " x}}|spec.securityContext.appArmorProfile.localhostProfile: Invalid value:"
+                    + " \"x\": can only be set when AppArmor type is Localhost",
                 "containers: [{name: c, image: x, restartPolicyRules: [{action: Restart, exitCodes:"
-                        + " {operator: In, values: [1]}}]}]|spec.containers[0].restartPolicy:"
-                        + " Required value: must specify restartPolicy when restart rules are used",
-                "containers: [{name: c, image: x, restartPolicy: Maybe}]"
-                        + "|spec.containers[0].restartPolicy: Unsupported value: \"Maybe\"",
+                    + " {operator: In, values: [1]}}]}]|spec.containers[0].restartPolicy: Required"
+                    + " value: must specify restartPolicy when restart rules are used",
+                "containers: [{name: c, image: x, restartPolicy:"
+                        + " Maybe}]|spec.containers[0].restartPolicy: Unsupported value: \"Maybe\"",
                 "containers: [{name: c, image: x, restartPolicy: Never, restartPolicyRules:"
-                        + " [{action: Stop, exitCodes: {operator: In}}]}]"
-                        + "|spec.containers[0].restartPolicyRules[0].action: Unsupported value:"
-                        + " \"Stop\": supported values: \"Restart\", \"RestartAllContainers\"",
+                    + " [{action: Stop, exitCodes: {operator:"
+                    + " In}}]}]|spec.containers[0].restartPolicyRules[0].action: Unsupported value:"
+                    + " \"Stop\": supported values: \"Restart\", \"RestartAllContainers\"",
                 "containers: [{name: c, image: x, restartPolicy: Never, restartPolicyRules:"
-                        + " [{action: Restart}]}]"
-                        + "|spec.containers[0].restartPolicyRules[0].exitCodes: Required value",
+                    + " [{action: Restart}]}]|spec.containers[0].restartPolicyRules[0].exitCodes:"
+                    + " Required value",
                 "containers: [{name: c, image: x, restartPolicy: Never, restartPolicyRules:"
-                        + " [{action: Restart, exitCodes: {}}]}]"
-                        + "|spec.containers[0].restartPolicyRules[0].exitCodes.operator:"
+                        + " [{action: Restart, exitCodes:"
+                        + " {}}]}]|spec.containers[0].restartPolicyRules[0].exitCodes.operator:"
                         + " Unsupported value: \"\": supported values: \"In\", \"NotIn\"",
                 "containers: [{name: c}]|spec.containers[0].image: Required value",
                 "containers: [{name: A_b, image: x}]|spec.containers[0].name: Invalid value:"
@@ -108,8 +108,8 @@ class PodValidationTest {
                         + " x}]|spec.volumes[0].hostPath.path: Invalid value: \"/x/../y\": must not"
                         + " contain '..'",
                 "restartPolicy: Sometimes, containers: [{name: c, image: x}]|spec.restartPolicy:"
-                    + " Unsupported value: \"Sometimes\": supported values: \"Always\", \"Never\","
-                    + " \"OnFailure\"",
+                        + " Unsupported value: \"Sometimes\": supported values: \"Always\","
+                        + " \"OnFailure\", \"Never\"",
                 "containers: [{name: c, image: x, livenessProbe:"
                         + " {}}]|spec.containers[0].livenessProbe: Required value: must specify a"
                         + " handler type",
@@ -140,8 +140,8 @@ class PodValidationTest {
                 "nodeAffinity: {R: {nodeSelectorTerms: [{matchExpressions: [{key: a}]}]}}|operator:"
                         + " Invalid value: \"\": not a valid selector operator",
                 "nodeAffinity: {R: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: Gt,"
-                        + " values: ['1', '2']}]}]}}|values: Required value: must be specified"
-                        + " single value when `operator` is 'Lt' or 'Gt'",
+                    + " values: ['1', '2']}]}]}}|values: Required value: must be specified single"
+                    + " value when `operator` is 'Lt' or 'Gt'",
                 "nodeAffinity: {R: {nodeSelectorTerms: [{matchFields: [{key: a, operator: In,"
                         + " values: [b]}]}]}}|key: Invalid value: \"a\": not a valid field selector"
                         + " key",
@@ -317,8 +317,8 @@ class PodValidationTest {
     void longListsAreNotComparedPairByPair() {
         ObjectNode pod =
                 SampleObjects.defaulted(
-                        "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: default},"
-                                + " spec: {containers: [{name: a, image: b}]}}");
+                        "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: default}, spec:"
+                                + " {containers: [{name: a, image: b}]}}");
         ObjectNode spec = Json.ensureObject(pod, "spec");
         ObjectNode container = Json.objectsAt(spec, "containers").getFirst();
         var constraints = spec.putArray("topologySpreadConstraints");

@@ -44,7 +44,7 @@ class StatusTest {
                     new Sample("badRequest", ApiException.badRequest("what?")),
                     new Sample(
                             "storeRefused",
-                            ApiException.storageError("etcdserver: mvcc: database space exceeded")),
+                            ApiException.unclassified("etcdserver: mvcc: database space exceeded")),
                     new Sample("unauthorized", ApiException.unauthorized()),
                     new Sample(
                             "forbidden", ApiException.forbidden("", "pods", "x", "exceeded quota")),

@@ -114,10 +114,11 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
         ObjectNode object = Json.object();
         object.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
         ObjectNode metadata = object.putObject("metadata");
-        metadata.put("resourceVersion", Long.toString(revision)).putNull("creationTimestamp");
+        metadata.put("resourceVersion", Long.toString(revision));
         if (initialEventsEnd) {
             metadata.putObject("annotations").put(INITIAL_EVENTS_END, "true");
         }
+        kind.normalizeEmptyFields(object);
         if (protobuf != null) {
             return ProtobufEncoder.encodeWatchEvent(
                     "BOOKMARK", protobuf.encodeObject(Json.bytes(object)));

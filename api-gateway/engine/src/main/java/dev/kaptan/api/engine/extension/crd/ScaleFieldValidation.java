@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.extension.crd;
 
+import dev.kaptan.api.model.json.GoValueFormatter;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.validation.Field;
 
@@ -47,7 +48,11 @@ record ScaleFieldValidation(JsonNode scale) {
     }
 
     private static String wrongType(Field field, String expected) {
-        return "%s accessor error: %s is of another type, expected %s"
-                .formatted(field.path(), field.value(), expected);
+        return "%s accessor error: %s is of the type %s, expected %s"
+                .formatted(
+                        field.path(),
+                        GoValueFormatter.of(field.value()),
+                        GoValueFormatter.typeOf(field.value()),
+                        expected);
     }
 }

@@ -37,7 +37,7 @@ public final class ListHandler {
         if (!options.continueToken().isEmpty()) {
             return continued(resource, options, format);
         }
-        CacheSnapshot state = state(resource.cache(), options);
+        CacheSnapshot state = state(resource, options);
         return page(resource, state, begin(state, ""), options, format);
     }
 
@@ -56,7 +56,7 @@ public final class ListHandler {
         CacheSnapshot state =
                 now - token.since() > CONTINUE_TOKEN_LIFETIME.toSeconds()
                         ? null
-                        : resource.cache().exactly(token.revision());
+                        : resource.exactly(token.revision());
         if (state == null) {
             var next = new ContinueToken(ContinueToken.NEWEST, token.start(), now);
             throw ApiException.continueExpired(next.encoded());
@@ -64,7 +64,8 @@ public final class ListHandler {
         return page(resource, state, token, options, format);
     }
 
-    private static CacheSnapshot state(WatchCache cache, ListOptions options) {
+    private static CacheSnapshot state(ServedResource resource, ListOptions options) {
+        WatchCache cache = resource.cache();
         Long revision = options.revision();
         if (revision == null) {
             return cache.consistent();
@@ -75,11 +76,11 @@ public final class ListHandler {
         boolean exact =
                 options.match() == ResourceVersionMatch.EXACT
                         || (options.match() == ResourceVersionMatch.UNSET && options.limit() > 0);
-        return exact ? exactly(cache, revision) : cache.notOlderThan(revision);
+        return exact ? exactly(resource, revision) : cache.notOlderThan(revision);
     }
 
-    private static CacheSnapshot exactly(WatchCache cache, long revision) {
-        CacheSnapshot state = cache.exactly(revision);
+    private static CacheSnapshot exactly(ServedResource resource, long revision) {
+        CacheSnapshot state = resource.exactly(revision);
         if (state == null) {
             throw ApiException.expired("The resourceVersion for the provided list is too old.");
         }

@@ -28,14 +28,14 @@ final class IpFamilyValidator {
                 request.oldObject() == null ? Json.object() : request.oldObject().path("spec");
         JsonNode old = needsNoAddress(stored) ? Json.object() : stored;
         Field field = Field.of(spec, "spec");
-        Field policy = field.get("ipFamilyPolicy").or("");
+        Field policy = field.get("ipFamilyPolicy").or("SingleStack");
         policy.invalidIf(
                 policy.is("RequireDualStack") && !policy.is(Json.text(old, "ipFamilyPolicy")),
                 "this cluster is not configured for dual-stack services");
         Field families = field.get("ipFamilies");
         if (!families.value().equals(old.path("ipFamilies"))) {
             policy.invalidIf(
-                    families.size() > 1 && (policy.isEmpty() || policy.is("SingleStack")),
+                    families.size() > 1 && policy.is("SingleStack"),
                     "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are"
                             + " specified");
             families.items()

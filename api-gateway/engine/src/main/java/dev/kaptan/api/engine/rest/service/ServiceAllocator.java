@@ -233,8 +233,9 @@ public final class ServiceAllocator implements IpAndPortAllocator {
         for (int i = 0; i < all.size(); i++) {
             int requested = all.get(i).path("nodePort").asInt(0);
             if (requested != 0) {
-                requirePort(
-                        requested, "spec.ports[" + i + "].nodePort", pendingAllocations, request);
+                String field = "spec.ports[" + i + "].nodePort";
+                requireShareable(all.get(i), all.subList(0, i), field, request);
+                requirePort(requested, field, pendingAllocations, request);
             } else if (needed) {
                 ObjectNode twin =
                         request.oldObject() == null ? withSameNumber(all, all.get(i)) : null;
@@ -244,6 +245,28 @@ public final class ServiceAllocator implements IpAndPortAllocator {
                                 twin == null
                                         ? freePort(pendingAllocations)
                                         : twin.path("nodePort").asInt());
+            }
+        }
+    }
+
+    /**
+     * A create may share a node port between ports of one number, and an update between protocols.
+     */
+    private static void requireShareable(
+            ObjectNode port, List<ObjectNode> earlier, String field, AdmissionAttributes request) {
+        String nodePort = Json.text(port, "nodePort");
+        for (ObjectNode other : earlier) {
+            if (!Json.text(other, "nodePort").equals(nodePort)) {
+                continue;
+            }
+            if (request.oldObject() == null && !other.path("port").equals(port.path("port"))) {
+                throw invalid(request, field, nodePort, "provided port is already allocated");
+            }
+            if (request.oldObject() != null
+                    && other.path("protocol").equals(port.path("protocol"))) {
+                throw ApiException.unclassified(
+                        "duplicate nodePort: {%s %s}"
+                                .formatted(Json.text(port, "protocol"), nodePort));
             }
         }
     }
@@ -293,7 +316,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
         if (pendingAllocations.old.nodePorts().contains(Integer.toString(port))) {
             return;
         }
-        if (!ports.contains(port)) {
+        if (!ports.contains(port) && !request.dryRun()) { // Upstream's dry run skips this check.
+
             throw invalid(
                     request,
                     field,
@@ -409,7 +433,10 @@ public final class ServiceAllocator implements IpAndPortAllocator {
             return switch (dryRun
                     ? allocationStore.peek(value, owner)
                     : allocationStore.allocate(value, owner)) {
-                case ALLOCATED -> taken.add(value);
+                case ALLOCATED -> {
+                    taken.add(value);
+                    yield true;
+                }
                 case ALREADY_HELD -> true;
                 case UNAVAILABLE -> false;
             };

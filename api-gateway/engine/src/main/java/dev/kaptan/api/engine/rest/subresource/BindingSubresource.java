@@ -72,9 +72,10 @@ public final class BindingSubresource {
         }
         Field root = Field.of(binding);
         new BindingStrategy().validateCreate(root);
-        if (!root.hasErrors()) {
-            ObjectMetaValidation.validateLabels(root.get("metadata", "labels"));
+        if (root.hasErrors()) {
+            throw ApiException.unclassified(ApiException.joined(root.causes()));
         }
+        ObjectMetaValidation.validateLabels(root.get("metadata", "labels"));
         if (root.hasErrors()) {
             throw ApiException.invalid("", "Binding", pod, root.causes());
         }

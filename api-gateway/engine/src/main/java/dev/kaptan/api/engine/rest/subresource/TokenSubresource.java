@@ -195,7 +195,11 @@ public final class TokenSubresource {
             case "Node" -> new BoundObjects(null, null, reference(object("nodes", "", name, ref)));
             default ->
                     throw ApiException.badRequest(
-                            "cannot bind token to object of type " + ref.path("kind").asString(""));
+                            "cannot bind token to object of type %s, Kind=%s"
+                                    .formatted(
+                                            Json.text(ref, "apiVersion")
+                                                    .replaceFirst("^[^/]*$", "/$0"),
+                                            Json.text(ref, "kind")));
         };
     }
 

@@ -197,7 +197,7 @@ public record DeletionOptions(
             default ->
                     throw invalid(
                             "propagationPolicy",
-                            "Unsupported value: \"%s\": supported values: \"Background\", \"Foreground\", \"Orphan\", \"nil\""
+                            "Unsupported value: \"%s\": supported values: \"Foreground\", \"Background\", \"Orphan\", \"nil\""
                                     .formatted(policy));
         };
     }

@@ -4,12 +4,15 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
+import dev.kaptan.api.model.json.GoValueFormatter;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
+import dev.kaptan.api.model.schema.FieldTypeChecker;
+import dev.kaptan.api.model.schema.TypeMismatchException;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
 
@@ -46,8 +49,9 @@ public final class Patch {
         this.validation = validation;
         if (!type.equals(JSON) && !patch.isObject()) {
             throw ApiException.badRequest(
-                    "error decoding patch: json: cannot unmarshal into Go value of type"
-                            + " map[string]interface {}");
+                    "error decoding patch: json: cannot unmarshal "
+                            + TypeMismatchException.jsonType(patch)
+                            + " into Go value of type map[string]interface {}");
         }
         this.strictErrors = validation == FieldValidation.IGNORE ? List.of() : strictErrors(body);
     }
@@ -120,10 +124,19 @@ public final class Patch {
 
     private JsonNode patched(Kind kind, ObjectNode object) {
         return switch (type) {
-            case JSON -> JsonPatch.apply(object, patch);
+            case JSON -> jsonPatched(object);
             case MERGE -> MergePatch.apply(object, patch);
             default -> StrategicMergePatch.apply(object, (ObjectNode) patch, kind.schema());
         };
+    }
+
+    /** Upstream does not tell a client why a JSON patch does not apply. */
+    private JsonNode jsonPatched(ObjectNode object) {
+        try {
+            return JsonPatch.apply(object, patch);
+        } catch (ApiException e) {
+            throw e.code() == 422 ? ApiException.unprocessable("") : e;
+        }
     }
 
     private DecodedObject decode(Kind kind, JsonNode result) {
@@ -139,8 +152,22 @@ public final class Patch {
                     object,
                     validation == FieldValidation.IGNORE ? validation : FieldValidation.WARN);
         } catch (ApiException e) {
+            if (type.equals(STRATEGIC)) {
+                requireConvertible(kind, object);
+            }
             throw invalid(
                     e.status().message().replaceFirst("^.*? cannot be handled as a \\w+: ", ""));
+        }
+    }
+
+    /**
+     * Upstream converts the result of a strategic merge patch without JSON, which has other errors.
+     */
+    private void requireConvertible(Kind kind, ObjectNode object) {
+        try {
+            FieldTypeChecker.check(object, kind.schema());
+        } catch (TypeMismatchException e) {
+            throw invalid(e.conversionMessage());
         }
     }
 
@@ -154,16 +181,14 @@ public final class Patch {
             Field field = Field.at("kind");
             field.invalid(found, "must be " + kind.kind());
             throw ApiException.invalid(
-                    kind.group(),
-                    kind.kind(),
-                    Json.text(object, "metadata", "name"),
-                    field.causes());
+                    kind.group(), found, Json.text(object, "metadata", "name"), field.causes());
         }
     }
 
     private ApiException invalid(String reason) {
         Field field = Field.at("patch");
-        field.invalid(patch.toString(), reason);
+        field.invalid(
+                type.equals(STRATEGIC) ? GoValueFormatter.of(patch) : patch.toString(), reason);
         return ApiException.invalid("", "", "", field.causes());
     }
 }

@@ -5,8 +5,6 @@ import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,11 +61,7 @@ public final class PatchHandler {
         warnings.addAll(checked.warnings());
         ObjectNode object = checked.object();
         RequestBodyDecoder.alignNamespace(object, target);
-        if (!MetadataFields.name(object).equals(target.name())) {
-            throw ApiException.badRequest(
-                    "the name of the object (%s) does not match the name on the URL (%s)"
-                            .formatted(MetadataFields.name(object), target.name()));
-        }
+        RequestBodyDecoder.requireName(object, target);
         SystemMetadataGuard.requireUnpatchedUid(target, object, old);
         return object;
     }

@@ -79,9 +79,7 @@ public final class ServerSideApplyHandler {
         FieldValidation validation = RequestBodyDecoder.validation(request);
         Yaml.ParsedYaml document = parse(request);
         ObjectNode config =
-                applyConversion
-                        .conversion()
-                        .apply(config(target, applyConversion.kind(), document.tree()));
+                applyConversion.conversion().apply(config(applyConversion.kind(), document.tree()));
         boolean force = request.query().flag("force");
         List<String> duplicates =
                 validation == FieldValidation.IGNORE ? List.of() : document.duplicateKeys();
@@ -102,7 +100,7 @@ public final class ServerSideApplyHandler {
         }
     }
 
-    private static ObjectNode config(WriteTarget target, Kind kind, JsonNode body) {
+    private static ObjectNode config(Kind kind, JsonNode body) {
         if (!(body instanceof ObjectNode config)) {
             throw ApiException.badRequest(
                     "error decoding YAML: error unmarshaling JSON: while decoding JSON: json:"
@@ -116,8 +114,7 @@ public final class ServerSideApplyHandler {
                                     version.isEmpty() ? "/" : version,
                                     config.path("kind").asString("")));
         }
-        RequestBodyDecoder.requireName(config, target);
-        RequestBodyDecoder.alignNamespace(config, target);
+
         if (Json.at(config, "metadata").hasNonNull("managedFields")) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
@@ -174,6 +171,8 @@ public final class ServerSideApplyHandler {
             ObjectNode live = old == null ? emptyObject() : old;
             Kind kind = target.resource().kind();
             ObjectNode merged = merged(live);
+            RequestBodyDecoder.alignNamespace(merged, target);
+            RequestBodyDecoder.requireName(merged, target); // An existing object keeps its name.
             if (old != null) {
                 SystemMetadataGuard.requireUnpatchedUid(target, merged, old);
             }
@@ -238,9 +237,11 @@ public final class ServerSideApplyHandler {
             String text =
                     "failed to create typed patch object (%s/%s; %s, Kind=%s): %s"
                             .formatted(
-                                    target.namespace(),
-                                    target.name(),
-                                    config.path("apiVersion").asString(),
+                                    MetadataFields.namespace(config),
+                                    MetadataFields.name(config),
+                                    config.path("apiVersion")
+                                            .asString()
+                                            .replaceFirst("^v1$", "/v1"),
                                     config.path("kind").asString(),
                                     e.getMessage());
             return ApiException.of(new Status(Status.FAILURE, text, "", null, 500));

@@ -4,7 +4,9 @@ import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.GoStrings;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -77,8 +79,11 @@ final class SystemMetadataGuard {
     private static void requireSameUid(WriteTarget target, JsonNode given, JsonNode actual) {
         if (!given.asString("").isEmpty() && !given.equals(actual)) {
             throw target.conflict(
-                    "Precondition failed: UID in precondition: %s, UID in object meta: %s"
-                            .formatted(given.asString(), actual.asString("")));
+                    "StorageError: invalid object, Code: 4, Key: %s, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: %s, UID in object meta: %s"
+                            .formatted(
+                                    target.key().substring("/registry".length()),
+                                    given.asString(),
+                                    actual.asString("")));
         }
     }
 
@@ -86,9 +91,9 @@ final class SystemMetadataGuard {
         long given = StoredJsonCodec.revisionOf(object);
         String text = Json.text(object, "metadata", "resourceVersion");
         if (given == 0 && !text.matches("0*")) {
-            Field field = Field.at("metadata.resourceVersion");
-            field.invalid(text, "must be a resourceVersion that the server has returned");
-            throw target.invalid(field.causes());
+            throw ApiException.unclassified(
+                    "strconv.ParseUint: parsing %s: invalid syntax"
+                            .formatted(GoStrings.quote(text)));
         }
         if (given == 0) {
             if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {

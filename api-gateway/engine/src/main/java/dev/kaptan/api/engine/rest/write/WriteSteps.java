@@ -7,7 +7,9 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.engine.storage.object.UidGenerator;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.ObjectValidation;
@@ -15,13 +17,14 @@ import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameGenerator;
 import dev.kaptan.api.model.release.DisabledFields;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.ReleaseMessages;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
@@ -62,16 +65,16 @@ final class WriteSteps {
     }
 
     /**
-     * Runs all steps for a POST. As upstream, admission's errors precede that of a resourceVersion.
+     * Runs all steps for a POST. As upstream, only the store rejects a resourceVersion, so
+     * admission's errors precede that one and a dry run succeeds.
      */
     ConditionalWriteResult create(PendingWrite pendingWrite) {
         return run(
                 pendingWrite,
                 prepared -> {
-                    JsonNode resourceVersion =
-                            MetadataFields.of(prepared.object()).remove("resourceVersion");
-                    if (resourceVersion != null && !resourceVersion.asString("").isEmpty()) {
-                        throw ApiException.badRequest(
+                    if (!prepared.target().dryRun()
+                            && StoredJsonCodec.revisionOf(prepared.object()) != 0) {
+                        throw ApiException.unclassified(
                                 "resourceVersion should not be set on objects to be created");
                     }
                     return write(prepared);
@@ -172,16 +175,21 @@ final class WriteSteps {
                         : pendingWrite.admission());
     }
 
-    private static void validate(PendingWrite pendingWrite) {
+    private void validate(PendingWrite pendingWrite) {
         Kind kind = pendingWrite.kind();
         ObjectNode object = pendingWrite.object();
         ObjectNode old = pendingWrite.oldObject();
-        List<Cause> causes = causes(pendingWrite, object, old);
+        List<Cause> causes = ReleaseMessages.of(release, causes(pendingWrite, object, old));
         if (!causes.isEmpty()) {
             throw pendingWrite.target().invalid(causes);
         }
         if (pendingWrite.writeScope() == WriteScope.MAIN) {
-            pendingWrite.effects().warn(kind.strategy().warnings(object, old));
+            pendingWrite
+                    .effects()
+                    .warn(
+                            kind.strategy().warnings(object, old).stream()
+                                    .map(warning -> ReleaseMessages.of(release, warning))
+                                    .toList());
         } else if (pendingWrite.writeScope() == WriteScope.STATUS) {
             pendingWrite.effects().warn(kind.strategy().statusWarnings(object));
         }
@@ -218,7 +226,7 @@ final class WriteSteps {
         ServedResource resource = target.resource();
         ObjectNode object = pendingWrite.object();
         StoredObject old = pendingWrite.old();
-        if (old != null && object.equals(old.object()) && !resource.isStale(target.key())) {
+        if (old != null && isUnchanged(object, old.object()) && !resource.isStale(target.key())) {
             return new ConditionalWriteResult.Done(old);
         }
         if (target.dryRun()) {
@@ -228,6 +236,20 @@ final class WriteSteps {
         return pendingWrite.finishesDeletion()
                 ? resource.delete(target.key(), object, expected)
                 : resource.write(target.key(), object, expected);
+    }
+
+    /** A write that would only renew the times in {@code managedFields} changes nothing. */
+    private static boolean isUnchanged(ObjectNode object, ObjectNode old) {
+        return withoutTimes(object).equals(withoutTimes(old));
+    }
+
+    private static ObjectNode withoutTimes(ObjectNode object) {
+        ObjectNode metadata = Json.object().setAll(MetadataFields.of(object));
+        ArrayNode entries = metadata.putArray("managedFields");
+        for (ObjectNode entry : Json.objectsAt(object, "metadata", "managedFields")) {
+            entries.addObject().setAll(entry).remove("time");
+        }
+        return Json.object().setAll(object).set("metadata", metadata);
     }
 
     private static ConditionalWriteResult dryRun(PendingWrite pendingWrite) {

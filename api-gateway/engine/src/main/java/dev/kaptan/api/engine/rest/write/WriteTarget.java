@@ -160,6 +160,9 @@ public record WriteTarget(
     }
 
     ApiException invalid(List<Cause> causes) {
-        return ApiException.invalid(resource.kind().group(), resource.kind().kind(), name, causes);
+        // Upstream names the kind that it stores, which for all Events is in the core group.
+        String group = resource.kind().group();
+        return ApiException.invalid(
+                group.equals("events.k8s.io") ? "" : group, resource.kind().kind(), name, causes);
     }
 }

@@ -1,11 +1,15 @@
 package dev.kaptan.api.engine.storage.cache;
 
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.helpers.collection.OrderStatisticTree;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /** The immutable state of a resource at one revision. */
 public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObject> objects) {
@@ -17,6 +21,30 @@ public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObje
      * @param remaining the number of objects after this page; known only if there are no selectors
      */
     public record ListSlice(List<CachedObject> objects, @Nullable String next, long remaining) {}
+
+    /** Reads a past state from the store. Returns null if the revision was compacted. */
+    public static @Nullable CacheSnapshot read(
+            KeyValueStore store, String prefix, long revision, WatchCache.EntryDecoder decoder) {
+        try {
+            var entries = StoreReflector.listAll(store, prefix, revision, () -> {}).entries();
+            return of(
+                    revision,
+                    entries.stream().map(decoder::decode).filter(Objects::nonNull).toList());
+        } catch (StoreException e) {
+            if (e.reason() == StoreException.Reason.COMPACTED) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    static CacheSnapshot of(long revision, List<CachedObject> objects) {
+        // The store orders keys by their UTF-8 bytes, which is not always the order of Strings.
+        var sorted = objects.stream().sorted(Comparator.comparing(CachedObject::key)).toList();
+        var keys = sorted.stream().map(CachedObject::key).toList();
+        return new CacheSnapshot(
+                revision, OrderStatisticTree.ofSorted(String::compareTo, keys, sorted));
+    }
 
     public @Nullable CachedObject get(String key) {
         return objects.get(key);

@@ -108,25 +108,31 @@ final class StoreReflector implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("NonAtomicOperationOnVolatileField") // only the listing thread writes it
     private void list() {
-        var entries = new ArrayList<Entry>();
-        int limit = AdaptivePageSize.INITIAL_LIMIT;
-        var page = page(null, limit, 0);
-        long revision = page.revision();
-        entries.addAll(page.entries());
-        while (page.more()) {
-            limit = AdaptivePageSize.after(limit, page.entries());
-            page = page(entries.getLast().key(), limit, revision);
-            entries.addAll(page.entries());
-        }
-        changeSink.replace(revision, entries);
+        var all = listAll(store, prefix, 0, () -> pages++);
+        changeSink.replace(all.revision(), all.entries());
     }
 
-    @SuppressWarnings("NonAtomicOperationOnVolatileField") // only the listing thread writes it
-    private KeyValueStore.RangeResult page(@Nullable String startAfter, int limit, long revision) {
-        var page = store.list(prefix, startAfter, limit, revision);
-        pages++;
-        return page;
+    /**
+     * Reads all entries of a prefix, page by page.
+     *
+     * @param revision 0 for the latest
+     */
+    static KeyValueStore.RangeResult listAll(
+            KeyValueStore store, String prefix, long revision, Runnable afterPage) {
+        int limit = AdaptivePageSize.INITIAL_LIMIT;
+        var page = store.list(prefix, null, limit, revision);
+        afterPage.run();
+        long listed = revision == 0 ? page.revision() : revision;
+        var entries = new ArrayList<>(page.entries());
+        while (page.more()) {
+            limit = AdaptivePageSize.after(limit, page.entries());
+            page = store.list(prefix, entries.getLast().key(), limit, listed);
+            afterPage.run();
+            entries.addAll(page.entries());
+        }
+        return new KeyValueStore.RangeResult(entries, listed, false, 0);
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.kaptan.helpers.collection.OrderStatisticTree;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -399,23 +398,14 @@ public final class WatchCache implements AutoCloseable {
          */
         @Override
         public void replace(long listed, List<Entry> entries) {
-            // The store orders keys by their UTF-8 bytes, which is not always the order of Strings.
-            List<CachedObject> sorted =
-                    undecryptable.decodeAll(entries, decoder::decode).stream()
-                            .sorted(Comparator.comparing(CachedObject::key))
-                            .toList();
-            OrderStatisticTree<String, CachedObject> fresh =
-                    OrderStatisticTree.ofSorted(
-                            String::compareTo,
-                            sorted.stream().map(CachedObject::key).toList(),
-                            sorted);
+            var fresh = CacheSnapshot.of(listed, undecryptable.decodeAll(entries, decoder::decode));
             lock.lock();
             try {
                 indexedWatchers.endAll();
-                objects = fresh;
-                undecryptable.retain(entries, new CacheSnapshot(listed, fresh));
+                objects = fresh.objects();
+                undecryptable.retain(entries, fresh);
                 window.clear();
-                window = new WatchEventHistory(new CacheSnapshot(listed, fresh));
+                window = new WatchEventHistory(fresh);
                 newestEvent = listed;
                 advance(listed);
             } finally {

@@ -21,15 +21,15 @@ public final class PersistentVolumeClaimValidation {
 
     /** Validates a PersistentVolumeClaim's spec. */
     public static void validateSpec(Field spec) {
-        validateAccessModes(spec.get("accessModes"));
+        validateAccessModes(spec.get("accessModes"), "at least 1 access mode is required");
         validateSize(
                 spec.get("resources", "requests", "storage")
                         .reportedAt(spec.get("resources").key("storage")));
         validateDataSources(spec);
     }
 
-    public static void validateAccessModes(Field modes) {
-        modes.require("at least 1 access mode is required");
+    public static void validateAccessModes(Field modes, String missing) {
+        modes.require(missing);
         modes.items().forEach(mode -> mode.reportedAt(modes).requireOneOf(ACCESS_MODES));
         modes.forbiddenIf(
                 modes.size() > 1 && modes.texts().contains("ReadWriteOncePod"),

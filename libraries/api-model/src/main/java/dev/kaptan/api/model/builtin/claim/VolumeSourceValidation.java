@@ -4,6 +4,8 @@ import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.names.PathValidation;
 import dev.kaptan.api.model.validation.Field;
 
+import tools.jackson.databind.node.StringNode;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +39,7 @@ public final class VolumeSourceValidation {
                     Map.entry("nfs", List.of("server", "path")),
                     Map.entry("photonPersistentDisk", List.of("pdID")),
                     Map.entry("portworxVolume", List.of("volumeID")),
-                    Map.entry("quobyte", List.of("registry", "volume")),
+                    Map.entry("quobyte", List.of("volume")),
                     Map.entry("rbd", List.of("monitors", "image")),
                     Map.entry("scaleIO", List.of("gateway", "system", "volumeName")),
                     Map.entry("vsphereVolume", List.of("volumePath")));
@@ -83,7 +85,7 @@ public final class VolumeSourceValidation {
         REQUIRED.getOrDefault(type, List.of()).forEach(name -> source.get(name).require());
         switch (type) {
             case "awsElasticBlockStore", "gcePersistentDisk" ->
-                    source.get("partition").requireBetween(0, MAX_UNIT);
+                    source.get("partition").or(1).requireBetween(1, MAX_UNIT);
             case "azureDisk" -> validateAzureDisk(source);
             case "azureFile" -> requireIfSet(source.get("secretNamespace"));
             case "cinder" -> validateSecret(source.get("secretRef"), isPersistent);
@@ -93,7 +95,13 @@ public final class VolumeSourceValidation {
             case "flocker" -> validateFlocker(source);
             case "gitRepo" -> source.get("directory").check(PathValidation::descending);
             case "glusterfs" ->
-                    source.get("endpointsNamespace").checkIfSet(NameValidation::dnsLabel);
+                    source.get("endpointsNamespace")
+                            .checkIfSet(name ->
+                                    name.isEmpty()
+                                            ? List.of(
+                                                    "if the endpointnamespace is set, it must be a"
+                                                            + " valid namespace name")
+                                            : NameValidation.dnsLabel(name));
             case "hostPath", "local" -> source.get("path").check(PathValidation::withoutBacksteps);
             case "iscsi" -> validateIscsi(source, isPersistent);
             case "nfs" ->
@@ -125,11 +133,14 @@ public final class VolumeSourceValidation {
     private static void validateAzureDisk(Field disk) {
         disk.get("cachingMode").checkOneOf("None", "ReadOnly", "ReadWrite");
         disk.get("kind").checkOneOf("Dedicated", "Managed", "Shared");
-        String prefix = disk.get("kind").is("Managed") ? "/subscriptions/" : "https://";
-        disk.get("diskURI")
-                .invalidIf(
-                        !disk.get("diskURI").text().startsWith(prefix),
-                        "must start with " + prefix);
+        boolean isManaged = disk.get("kind").is("Managed");
+        Field uri = disk.get("diskURI");
+        if (!uri.text().startsWith(isManaged ? "/subscriptions/" : "https://")) {
+            uri.requireOneOf(
+                    isManaged
+                            ? "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"
+                            : "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd");
+        }
     }
 
     /** Validates the name of a CSI or DRA driver. */
@@ -160,11 +171,15 @@ public final class VolumeSourceValidation {
 
     private static void validateFibreChannel(Field volume) {
         Field targets = volume.get("targetWWNs");
-        targets.invalidIf(
-                targets.isEmpty() == volume.get("wwids").isEmpty(),
+        boolean hasIds = !volume.get("wwids").isEmpty();
+        targets.requiredIf(
+                targets.isEmpty() && !hasIds,
                 "must specify either targetWWNs or wwids, but not both");
+        targets.invalidIf(
+                !targets.isEmpty() && hasIds,
+                "targetWWNs and wwids can not be specified simultaneously");
         if (!targets.isEmpty()) {
-            volume.get("lun").require();
+            volume.get("lun").require("lun is required if targetWWNs is specified");
             volume.get("lun").requireBetween(0, MAX_UNIT);
         }
     }
@@ -173,6 +188,7 @@ public final class VolumeSourceValidation {
         for (String key : options.keys()) {
             String domain = "." + key.split("/", -1)[0].toLowerCase(Locale.ROOT);
             options.key(key)
+                    .with(StringNode.valueOf(key))
                     .invalidIf(
                             domain.endsWith(".kubernetes.io") || domain.endsWith(".k8s.io"),
                             "kubernetes.io and k8s.io namespaces are reserved");
@@ -181,17 +197,21 @@ public final class VolumeSourceValidation {
 
     private static void validateFlocker(Field volume) {
         Field name = volume.get("datasetName");
-        volume.invalidIf(
-                name.isSet() == volume.get("datasetUUID").isSet(),
-                "exactly one of datasetName and datasetUUID is required");
+        volume.requiredIf(
+                !name.isSet() && !volume.has("datasetUUID"),
+                "one of datasetName and datasetUUID is required");
+        if (name.isSet() && volume.has("datasetUUID")) {
+            volume.invalid(
+                    "resource", "datasetName and datasetUUID can not be specified simultaneously");
+        }
         name.invalidIf(name.text().contains("/"), "must not contain '/'");
     }
 
     private static void validateIscsi(Field volume, boolean isPersistent) {
-        volume.get("iqn").checkRequired(VolumeSourceValidation::iscsiName);
+        volume.get("iqn").checkRequired(name -> iscsiName(name, isPersistent));
         volume.get("initiatorName")
                 .reportedAt(volume.get("initiatorname"))
-                .checkIfSet(VolumeSourceValidation::iscsiName);
+                .checkIfSet(name -> iscsiName(name, isPersistent));
         volume.get("lun").requireBetween(0, MAX_UNIT);
         Field secret = volume.get("secretRef");
         if (!secret.isSet()
@@ -204,19 +224,28 @@ public final class VolumeSourceValidation {
         }
     }
 
-    private static List<String> iscsiName(String name) {
+    private static List<String> iscsiName(String name, boolean isPersistent) {
         return ISCSI_NAME.matcher(name).matches()
                 ? List.of()
-                : List.of("must be valid format starting with iqn, eui, or naa");
+                : List.of(
+                        isPersistent || name.matches("(?s)(iqn|eui|naa).*")
+                                ? "must be valid format"
+                                : "must be valid format starting with iqn, eui, or naa");
     }
 
     private static void validateQuobyte(Field volume) {
-        volume.get("tenant").limitLength(MAX_TENANT_LENGTH);
+        volume.get("tenant")
+                .requiredIf(
+                        volume.get("tenant").text().length() > MAX_TENANT_LENGTH,
+                        "must be a UUID and may not exceed a length of 64 characters");
         Field registry = volume.get("registry");
+        String detail = "must be a host:port pair or multiple pairs separated by commas";
+        registry.require(detail);
         registry.invalidIf(
-                !Stream.of(registry.text().split(",", -1))
-                        .allMatch(server -> server.matches("(\\[[^]]*]|[^:]*):[^:]*")),
-                "must be a host:port pair or multiple pairs separated by commas");
+                !registry.isEmpty()
+                        && !Stream.of(registry.text().split(",", -1))
+                                .allMatch(server -> server.matches("(\\[[^]]*]|[^:]*):[^:]*")),
+                detail);
     }
 
     private static void validateStorageOs(Field volume, boolean isPersistent) {

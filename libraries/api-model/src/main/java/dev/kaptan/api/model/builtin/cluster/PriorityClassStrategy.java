@@ -1,13 +1,10 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.kind.GenerationStrategy;
-import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
-import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,8 +19,6 @@ public final class PriorityClassStrategy extends GenerationStrategy {
                     2_000_000_000L,
                     "system-node-critical",
                     2_000_001_000L);
-    private static final KindStrategy IMMUTABLE_FIELDS =
-            new ImmutableFieldsStrategy(List.of("value", "preemptionPolicy"));
 
     /** As upstream, the generation stays 1. */
     @Override
@@ -34,6 +29,7 @@ public final class PriorityClassStrategy extends GenerationStrategy {
 
         Field name = priorityClass.get("metadata", "name");
         Field value = priorityClass.get("value");
+        priorityClass.get("preemptionPolicy").require();
         if (!name.text().startsWith("system-")) {
             if (value.number() > MAX_USER_PRIORITY) {
                 value.forbidden(
@@ -42,12 +38,21 @@ public final class PriorityClassStrategy extends GenerationStrategy {
         } else if (!Long.valueOf(value.number()).equals(SYSTEM_CLASSES.get(name.text()))
                 || priorityClass.get("globalDefault").flag()) {
             name.forbidden(
-                    "priority class names with 'system-' prefix are reserved for system use only");
+                    "priority class names with 'system-' prefix are reserved for system use only"
+                            + (SYSTEM_CLASSES.containsKey(name.text())
+                                    ? ""
+                                    : ". error: "
+                                            + name.text()
+                                            + " is not a known system priority class"));
         }
     }
 
     @Override
     public void validateUpdate(Field object, Field old) {
-        IMMUTABLE_FIELDS.validateUpdate(object, old);
+        object.get("value")
+                .forbiddenIf(
+                        object.get("value").differsFrom(old.get("value")),
+                        "may not be changed in an update.");
+        object.get("preemptionPolicy").requireUnchanged(old.get("preemptionPolicy"));
     }
 }

@@ -4,41 +4,54 @@ import dev.kaptan.api.model.builtin.claim.VolumeSourceValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 
+import tools.jackson.databind.node.StringNode;
+
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Validates the names of device attributes and capacities, such as {@code example.com/model}. */
 final class DeviceNames {
     private static final int MAX_ID_LENGTH = 32;
-    private static final int MAX_DOMAIN_LENGTH = 63;
+    private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]*";
 
     private DeviceNames() {}
 
-    /** Returns the errors of a C identifier with an optional domain. */
-    static List<String> qualified(String name) {
-        int slash = name.indexOf('/');
-        String domain = name.substring(0, Math.max(slash, 0));
-        String id = name.substring(slash + 1);
-        if (slash >= 0
-                && (domain.length() > MAX_DOMAIN_LENGTH
-                        || !NameValidation.dnsSubdomain(domain.toLowerCase(Locale.ROOT))
-                                .isEmpty())) {
-            return List.of(
-                    "the domain must be a DNS subdomain of at most "
-                            + MAX_DOMAIN_LENGTH
-                            + " characters");
+    /**
+     * Validates a C identifier with an optional domain, which is reported at {@code field}.
+     * Upstream does not validate a name with several slashes.
+     */
+    static void validateQualified(String name, Field field) {
+        String[] parts = name.split("/", -1);
+        if (name.isEmpty()) {
+            field.required("name required");
+        } else if (parts.length == 1) {
+            validateIdentifier(field.with(StringNode.valueOf(name)));
+        } else if (parts.length == 2) {
+            field.requiredIf(parts[0].isEmpty(), "the domain must not be empty");
+            VolumeSourceValidation.validateDriverName(field.with(StringNode.valueOf(parts[0])));
+            field.requiredIf(parts[1].isEmpty(), "the name must not be empty");
+            validateIdentifier(field.with(StringNode.valueOf(parts[1])));
         }
-        return id.length() <= MAX_ID_LENGTH && id.matches("[A-Za-z_]\\w*")
-                ? List.of()
-                : List.of(
-                        "the name must be a C identifier of at most "
-                                + MAX_ID_LENGTH
-                                + " characters");
     }
 
-    static List<String> fullyQualified(String name) {
-        return name.contains("/") ? qualified(name) : List.of("must include a domain");
+    private static void validateIdentifier(Field id) {
+        id.limitLength(MAX_ID_LENGTH);
+        if (!id.text().matches(IDENTIFIER)) {
+            id.wrongType(
+                    id.text(),
+                    "a valid C identifier must start with alphabetic character or '_', followed by"
+                            + " a string of alphanumeric characters or '_' (e.g. 'my_name',  or"
+                            + " 'MY_NAME',  or 'MyName', regex used for validation is '"
+                            + IDENTIFIER
+                            + "')");
+        }
+    }
+
+    static void validateFullyQualified(Field name) {
+        if (name.isSet()) {
+            validateQualified(name.text(), name);
+            name.invalidIf(!name.isEmpty() && !name.text().contains("/"), "must include a domain");
+        }
     }
 
     static List<String> pool(String name) {

@@ -74,6 +74,7 @@ final class ResourceClaimStatusValidation {
             DeviceNames.validateId(result);
         }
         for (Field config : allocation.get("devices", "config").items()) {
+            config.get("source").require();
             config.get("source").requireOneOf("FromClaim", "FromClass");
             config.get("requests").items().forEach(requireRequest);
             config.get("opaque").require();

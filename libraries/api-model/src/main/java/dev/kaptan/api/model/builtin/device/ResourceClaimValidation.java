@@ -38,8 +38,7 @@ final class ResourceClaimValidation {
             validateRequestReferences(constraint.get("requests"));
             Field match = constraint.get("matchAttribute");
             Field distinct = constraint.get("distinctAttribute");
-            match.checkIfSet(DeviceNames::fullyQualified);
-            distinct.checkIfSet(DeviceNames::fullyQualified);
+            DeviceNames.validateFullyQualified(match.isSet() ? match : distinct);
             match.requiredIf(!match.isSet() && !distinct.isSet(), "");
         }
         devices.get("config")

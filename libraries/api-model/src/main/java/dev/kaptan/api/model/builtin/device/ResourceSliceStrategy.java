@@ -22,7 +22,8 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
     public void validateCreate(Field slice) {
         Field spec = slice.get("spec");
         spec.get("pool", "resourceSliceCount").requirePositive();
-        spec.get("pool", "generation").requireNonNegative();
+        spec.get("pool", "generation")
+                .requireBetween(0, Long.MAX_VALUE, "must be greater than or equal to zero");
         validateNodes(
                 spec, List.of("nodeName", "nodeSelector", "allNodes", "perDeviceNodeSelection"));
         Field devices = spec.get("devices");
@@ -39,12 +40,16 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
     /** Requires exactly one of the fields that say which nodes reach the devices. */
     private static void validateNodes(Field owner, List<String> choices) {
         List<Field> given = choices.stream().map(owner::get).filter(Field::isSet).toList();
-        if (given.size() != 1) {
-            owner.invalidWithoutValue(
+        String one =
+                choices.stream()
+                        .collect(Collectors.joining("`, `", "exactly one of `", "` is required"));
+        owner.requiredIf(given.isEmpty(), one);
+        if (given.size() > 1) {
+            owner.invalid(
                     choices.stream()
-                            .collect(
-                                    Collectors.joining(
-                                            "`, `", "exactly one of `", "` is required")));
+                            .filter(owner::has)
+                            .collect(Collectors.joining("`, `", "{`", "`}")),
+                    one + ", but multiple fields are set");
         }
         for (Field field : given) {
             if (field.value().isObject()) {
@@ -56,7 +61,8 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
             } else {
                 field.invalidIf(
                         field.value().isBoolean() ? !field.flag() : field.isEmpty(),
-                        "must be unset instead of false or empty");
+                        "must be either unset or set to "
+                                + (field.value().isBoolean() ? "true" : "a non-empty string"));
             }
         }
     }
@@ -69,10 +75,11 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
                             + MAX_PROPERTIES);
         }
         maps.forEach(map ->
-                map.keys().forEach(name -> map.key(name).check(name, DeviceNames::qualified)));
+                map.keys().forEach(name -> DeviceNames.validateQualified(name, map.key(name))));
         for (String name : device.get("attributes").keys()) {
             Field attribute = device.get("attributes").key(name);
-            attribute.invalidIf(attribute.size() != 1, "exactly one value must be specified");
+            attribute.requiredIf(attribute.isEmpty(), "exactly one value must be specified");
+            attribute.invalidIf(attribute.size() > 1, "exactly one value must be specified");
             attribute.get("string").limitLength(MAX_VALUE_LENGTH);
             Field version = attribute.get("version");
             version.limitLength(MAX_VALUE_LENGTH);

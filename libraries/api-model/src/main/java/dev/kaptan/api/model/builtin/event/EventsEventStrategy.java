@@ -15,16 +15,9 @@ public final class EventsEventStrategy implements KindStrategy {
     private static final EventConversion CONVERSION = new EventConversion();
     private static final List<String> DEPRECATED =
             List.of("firstTimestamp", "lastTimestamp", "count", "source");
-    private static final List<String> IMMUTABLE =
-            List.of(
-                    "involvedObject",
-                    "reason",
-                    "message",
-                    "type",
-                    "eventTime",
-                    "action",
-                    "related",
-                    "reportingInstance");
+    private static final List<String> IMMUTABLE = List.of("involvedObject", "eventTime", "related");
+    private static final List<String> IMMUTABLE_TEXTS =
+            List.of("reason", "message", "type", "action", "reportingInstance");
 
     @Override
     public StorageConversion storageConversion() {
@@ -57,6 +50,8 @@ public final class EventsEventStrategy implements KindStrategy {
         validateSeries(event.get("series"));
         Stream.concat(IMMUTABLE.stream(), DEPRECATED.stream())
                 .forEach(name -> event.get(name).requireUnchanged(old.get(name)));
+        IMMUTABLE_TEXTS.forEach(
+                name -> event.get(name).or("").requireUnchanged(old.get(name).or("")));
         event.get("reportingComponent")
                 .reportedAt("reportingController")
                 .requireUnchanged(old.get("reportingComponent"));
@@ -70,7 +65,9 @@ public final class EventsEventStrategy implements KindStrategy {
 
     private static void validateSeries(Field series) {
         if (series.isSet()) {
-            series.get("count").invalidIf(series.get("count").number() < 2, "should be at least 2");
+            if (series.get("count").number() < 2) {
+                series.get("count").invalid("", "should be at least 2");
+            }
             series.get("lastObservedTime").require();
         }
     }

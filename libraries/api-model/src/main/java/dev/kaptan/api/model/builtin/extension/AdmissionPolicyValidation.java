@@ -33,7 +33,7 @@ final class AdmissionPolicyValidation {
             Field name = variable.get("name");
             name.invalidIf(
                     !name.isEmpty() && !name.text().matches("[_a-zA-Z]\\w*"),
-                    "name is not a valid CEL identifier");
+                    "must be a valid CEL identifier");
         }
         AdmissionRuleValidation.validateMatchConditions(spec.get("matchConditions"));
     }

@@ -19,7 +19,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
 
     private static final int MAX_ANNOTATIONS = 20;
     private static final List<String> REASONS =
-            List.of("Forbidden", "Invalid", "RequestEntityTooLarge", "Unauthorized");
+            List.of("Forbidden", "Invalid", "RequestEntityTooLarge");
 
     @Override
     public void validateCreate(Field policy) {
@@ -57,7 +57,11 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
         var seen = new HashSet<String>();
         for (Field annotation : annotations.items()) {
             Field key = annotation.get("key");
-            key.check(policy + "/" + key.text(), NameValidation::qualifiedName);
+            if (policy.isEmpty()) {
+                key.invalid("requires metadata.name be non-empty");
+            } else {
+                key.check(policy + "/" + key.text(), NameValidation::qualifiedName);
+            }
             key.requireNew(seen);
         }
     }

@@ -43,8 +43,8 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
         validateName(webhook.get("name"));
         webhook.get("rules").items().forEach(AdmissionRuleValidation::validate);
         Field sideEffects = webhook.get("sideEffects");
-        sideEffects.require("must specify one of None, NoneOnDryRun");
-        if (sideEffects.is("Some") || sideEffects.is("Unknown")) {
+        sideEffects.requiredIf(!sideEffects.isSet(), "must specify one of None, NoneOnDryRun");
+        if (sideEffects.isSet()) {
             sideEffects.requireOneOf(ALLOWED_SIDE_EFFECTS);
         }
         webhook.get("timeoutSeconds")

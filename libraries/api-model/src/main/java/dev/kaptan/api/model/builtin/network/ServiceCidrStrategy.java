@@ -41,6 +41,8 @@ public final class ServiceCidrStrategy extends StatusStrategy {
     public void validateUpdate(Field range, Field old) {
         validateCreate(range);
         Field before = old.get("spec", "cidrs");
+        range.get("spec", "cidrs")
+                .invalidIf(range.get("spec", "cidrs").size() < before.size(), "field is immutable");
         for (int i = 0; i < before.size(); i++) {
             range.get("spec", "cidrs").item(i).or("").requireUnchanged(before.item(i));
         }

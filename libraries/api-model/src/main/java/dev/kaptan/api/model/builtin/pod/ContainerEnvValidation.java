@@ -42,7 +42,7 @@ final class ContainerEnvValidation {
         }
         for (String reference : List.of("configMapKeyRef", "secretKeyRef")) {
             if (source.has(reference)) {
-                source.get(reference, "name").checkRequired(NameValidation::dnsSubdomain);
+                source.get(reference, "name").check(NameValidation::dnsSubdomain);
                 source.get(reference, "key").checkRequired(NameValidation::configKey);
             }
         }

@@ -39,9 +39,9 @@ final class ContainerValidation {
     private static void validateResizePolicy(Field policies, String podRestartPolicy) {
         policies.requireUnique(policy -> policy.get("resourceName").reportedAt(policy));
         for (Field policy : policies.items()) {
-            policy.get("resourceName").reportedAt(policies).requireOneOf("cpu", "memory");
+            requireOneOf(policy.get("resourceName").reportedAt(policies), "cpu", "memory");
             Field restart = policy.get("restartPolicy").reportedAt(policies);
-            restart.requireOneOf("NotRequired", "RestartContainer");
+            requireOneOf(restart, "NotRequired", "RestartContainer");
             restart.invalidIf(
                     podRestartPolicy.equals("Never") && !restart.is("NotRequired"),
                     "must be 'NotRequired' when `restartPolicy` is 'Never'");
@@ -82,5 +82,12 @@ final class ContainerValidation {
                         "restartPolicy",
                         "restartPolicyRules")
                 .forEach(name -> container.get(name).forbidIfSet(NOT_EPHEMERAL));
+    }
+
+    private static void requireOneOf(Field field, String... supported) {
+        field.require();
+        if (!field.isEmpty()) {
+            field.requireOneOf(supported);
+        }
     }
 }

@@ -86,7 +86,12 @@ final class DownwardApiValidation {
                 || OTHER_LABELS.contains(name)) {
             path.requireOneOf(allowed);
         } else {
-            path.invalid("error converting fieldPath: field label not supported: " + name);
+            path.invalid(
+                    "error converting fieldPath: field label "
+                            + (name.endsWith("']")
+                                    ? "does not support subscript: "
+                                    : "not supported: ")
+                            + name);
         }
     }
 

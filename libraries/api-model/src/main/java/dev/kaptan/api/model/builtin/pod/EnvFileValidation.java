@@ -41,6 +41,6 @@ final class EnvFileValidation {
                                         .invalidIf(
                                                 !volume.has("emptyDir"),
                                                 "referenced volume must be of type emptyDir"),
-                        name::notFound);
+                        () -> name.notFound(""));
     }
 }

@@ -3,6 +3,8 @@ package dev.kaptan.api.model.builtin.pod;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 
+import tools.jackson.databind.node.BooleanNode;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +17,7 @@ final class OperatingSystemValidation {
             List.of("hostUsers", "hostPID", "hostIPC", "shareProcessNamespace");
     private static final Set<String> PORTABLE_OPTIONS = Set.of("runAsNonRoot", "windowsOptions");
     private static final int MAX_CREDENTIAL_BYTES = 64 * 1024;
+    private static final int MAX_USER_LENGTH = 104;
 
     /**
      * An optional domain and a backslash, then a user name that is more than periods and spaces.
@@ -59,11 +62,31 @@ final class OperatingSystemValidation {
                 credentials.isSet() && credentials.isEmpty(),
                 "gmsaCredentialSpec cannot be an empty string");
         credentials.limitLength(MAX_CREDENTIAL_BYTES);
-        Field user = options.get("runAsUserName");
-        user.invalidIf(
-                user.isSet() && !USER_NAME.matcher(user.text()).matches(),
-                "must be a Windows user name of at most 104 characters, optionally after a domain"
-                        + " and a backslash");
+        options.get("runAsUserName")
+                .checkIfSet(name ->
+                        USER_NAME.matcher(name).matches()
+                                ? List.of()
+                                : List.of("runAsUserName" + userNameError(name)));
+    }
+
+    private static String userNameError(String name) {
+        String user = name.substring(name.indexOf('\\') + 1);
+        if (name.isEmpty()) {
+            return " cannot be an empty string";
+        } else if (name.chars().anyMatch(Character::isISOControl)) {
+            return " cannot contain control characters";
+        } else if (user.contains("\\")) {
+            return " cannot contain more than one backslash";
+        } else if (USER_NAME.matcher(user).matches()) {
+            return "'s Domain doesn't match the NetBios nor the DNS format";
+        } else if (user.isEmpty()) {
+            return "'s User cannot be empty";
+        } else if (user.length() > MAX_USER_LENGTH) {
+            return "'s User length must not be longer than " + MAX_USER_LENGTH + " characters";
+        }
+        return user.matches("[. ]+")
+                ? "'s User cannot contain only periods or spaces"
+                : "'s User cannot contain the following characters: \"/\\:;|=,+*?<>@[]";
     }
 
     /**
@@ -87,6 +110,7 @@ final class OperatingSystemValidation {
                             + " HostProcess containers");
         }
         spec.get("hostNetwork")
+                .with(BooleanNode.FALSE)
                 .invalidIf(
                         kinds.contains(true) && !spec.get("hostNetwork").flag(),
                         "hostNetwork must be true if pod contains any hostProcess containers");

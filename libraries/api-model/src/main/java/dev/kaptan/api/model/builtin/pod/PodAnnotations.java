@@ -3,10 +3,12 @@ package dev.kaptan.api.model.builtin.pod;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.PathValidation;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.GoStrings;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -55,25 +57,27 @@ final class PodAnnotations {
                         !value.isEmpty() && !value.text().strip().startsWith("["),
                         TOLERATIONS + " must be a JSON list of tolerations");
             } else if (key.equals(POD_SECCOMP) || key.startsWith(SECCOMP)) {
-                annotations.get(key).check(PodAnnotations::seccompErrors);
+                validateSeccomp(annotations.get(key));
             } else if (key.startsWith(APP_ARMOR)) {
-                value.invalidIf(
-                        Containers.of(spec).stream()
-                                .noneMatch(each -> key.equals(APP_ARMOR + name(each))),
-                        "container not found");
+                value.with(StringNode.valueOf(key.substring(APP_ARMOR.length())))
+                        .invalidIf(
+                                Containers.of(spec).stream()
+                                        .noneMatch(each -> key.equals(APP_ARMOR + name(each))),
+                                "container not found");
                 value.invalidIf(
                         !value.isEmpty()
                                 && (profile(value.text()) == null || value.is("docker/default")),
-                        "invalid AppArmor profile name");
+                        "invalid AppArmor profile name: " + GoStrings.quote(value.text()));
             }
         }
     }
 
-    private static List<String> seccompErrors(String value) {
+    private static void validateSeccomp(Field annotation) {
+        String value = annotation.text();
         if (value.startsWith(LOCALHOST)) {
-            return PathValidation.descending(value.substring(LOCALHOST.length()));
+            annotation.check(value.substring(LOCALHOST.length()), PathValidation::descending);
         }
-        return profile(value) == null ? List.of("must be a valid seccomp profile") : List.of();
+        annotation.invalidIf(profile(value) == null, "must be a valid seccomp profile");
     }
 
     /**
@@ -125,7 +129,13 @@ final class PodAnnotations {
             boolean isSameType =
                     profile != null && field.get("type").is(Json.text(profile, "type"));
             field.get(isSameType ? "localhostProfile" : "type")
-                    .forbidden("profile in annotation and field must match");
+                    .forbidden(
+                            "%s %s in annotation and field must match"
+                                    .formatted(
+                                            field.path().endsWith("seccompProfile")
+                                                    ? "seccomp"
+                                                    : "apparmor",
+                                            isSameType ? "profile" : "type"));
         }
     }
 

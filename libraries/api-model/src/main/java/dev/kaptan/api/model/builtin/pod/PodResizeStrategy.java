@@ -105,7 +105,9 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
 
     private void compareContainers(Field containers, Field before) {
         if (containers.size() != before.size()) {
-            containers.forbidden("containers may not be added or removed on resize");
+            containers.forbidden(
+                    containers.path().substring("spec.".length())
+                            + " may not be added or removed on resize");
             return;
         }
         for (int i = 0; i < before.size(); i++) {
@@ -145,7 +147,14 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
                                                     .differsFrom(before.get(part).key(name)));
         }
         if (othersChanged) {
-            resources.reportedAt("spec").forbidden("only cpu and memory resources are mutable");
+            resources
+                    .reportedAt("spec")
+                    .forbidden(
+                            "only cpu and memory resources %sare mutable"
+                                    .formatted(
+                                            resources.path().startsWith("spec.initContainers")
+                                                    ? "for sidecar containers "
+                                                    : ""));
         }
     }
 }

@@ -17,6 +17,9 @@ final class PodSchedulingValidation {
     private PodSchedulingValidation() {}
 
     static void validate(Field spec) {
+        if (spec.has("preemptionPolicy")) {
+            spec.get("preemptionPolicy").require();
+        }
         spec.get("tolerations").items().forEach(PodSchedulingValidation::validateToleration);
         validateTopologySpread(spec.get("topologySpreadConstraints").items());
         var gates = new HashSet<String>();

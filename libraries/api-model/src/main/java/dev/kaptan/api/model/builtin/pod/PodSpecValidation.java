@@ -72,7 +72,7 @@ final class PodSpecValidation {
         for (Field container : spec.get("ephemeralContainers").items()) {
             Field target = container.get("targetContainerName");
             if (!target.isEmpty() && !names.contains(target.text())) {
-                target.notFound();
+                target.notFound("");
             }
         }
     }

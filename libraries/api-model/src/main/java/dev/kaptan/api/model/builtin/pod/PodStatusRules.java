@@ -59,14 +59,17 @@ final class PodStatusRules {
         PodAnnotations.validateUpdate(
                 pod.get("metadata", "annotations"), old.get("metadata", "annotations"));
         for (Field condition : status.get("conditions").items()) {
-            condition.get("observedGeneration").requireNonNegative();
+            condition
+                    .get("observedGeneration")
+                    .requireBetween(0, Long.MAX_VALUE, "must be a non-negative integer");
             condition
                     .get("type")
                     .reportedAt(condition.get("Type"))
                     .check(NameValidation::qualifiedName);
         }
         status.get("nominatedNodeName").checkIfSet(NameValidation::dnsSubdomain);
-        status.get("observedGeneration").requireNonNegative();
+        status.get("observedGeneration")
+                .requireBetween(0, Long.MAX_VALUE, "must be a non-negative integer");
         status.get("qosClass").requireUnchanged(old.get("status", "qosClass"));
         validateAddresses(status);
         validateClaims(status.get("resourceClaimStatuses"), pod.get("spec", "resourceClaims"));

@@ -41,8 +41,10 @@ public final class PodStrategy implements KindStrategy {
         limitGracePeriod(pod);
         MatchLabelKeys.mergeIntoSelectors(Field.of(pod));
         PodAnnotations.copyAppArmorProfiles(Field.of(pod));
+        String requested = Json.text(pod, "status", "qosClass"); // Upstream keeps the client's.
         ObjectNode status = pod.putObject("status");
-        status.put("phase", "Pending").put("qosClass", PodQos.of(pod).apiName());
+        status.put("phase", "Pending")
+                .put("qosClass", requested.isEmpty() ? PodQos.of(pod).apiName() : requested);
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
             status.putArray("conditions")
                     .addObject()

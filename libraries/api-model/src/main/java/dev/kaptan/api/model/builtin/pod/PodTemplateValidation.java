@@ -24,13 +24,13 @@ public final class PodTemplateValidation {
     }
 
     /** Validates the template of a workload that keeps its Pods running. */
-    public static void validateLongRunning(Field template) {
+    public static void validateLongRunning(Field template, String kind) {
         validate(template);
         Field policy = template.get("spec", "restartPolicy");
         if (!policy.isEmpty()) {
             policy.requireOneOf("Always");
         }
         template.get("spec", "activeDeadlineSeconds")
-                .forbidIfSet("activeDeadlineSeconds in ReplicaSet is not Supported");
+                .forbidIfSet("activeDeadlineSeconds in " + kind + " is not Supported");
     }
 }

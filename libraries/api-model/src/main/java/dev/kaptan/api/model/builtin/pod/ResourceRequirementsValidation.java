@@ -6,11 +6,13 @@ import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.quota.EffectivePodResources;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
+import dev.kaptan.helpers.GoStrings;
 
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -103,9 +105,12 @@ final class ResourceRequirementsValidation {
             Field existing = claim.get("resourceClaimName");
             Field template = claim.get("resourceClaimTemplateName");
             claim.invalidIf(
-                    existing.isSet() == template.isSet(),
-                    "must specify exactly one of: `resourceClaimName`,"
-                            + " `resourceClaimTemplateName`");
+                    existing.isSet() && template.isSet(),
+                    "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be"
+                            + " specified");
+            claim.invalidIf(
+                    !existing.isSet() && !template.isSet(),
+                    "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
             existing.checkIfSet(NameValidation::dnsSubdomain);
             template.checkIfSet(NameValidation::dnsSubdomain);
         }
@@ -123,7 +128,14 @@ final class ResourceRequirementsValidation {
             if (name.isEmpty()) {
                 reference.required("");
             } else if (!claims.contains(name)) {
-                reference.get("name").reportedAt(reference).notFound();
+                reference
+                        .get("name")
+                        .reportedAt(reference)
+                        .notFound(
+                                "must be one of the names in pod.spec.resourceClaims"
+                                        + (claims.isEmpty()
+                                                ? " which is empty"
+                                                : ": " + String.join(", ", new TreeSet<>(claims))));
             } else if (requests.contains("")
                     || request.isEmpty() && !requests.isEmpty()
                     || !requests.add(request)) {
@@ -140,12 +152,19 @@ final class ResourceRequirementsValidation {
             return;
         }
         resources.get("claims").forbidIfSet("claims may not be set for Resources at pod-level");
-        validateRequirements(
-                resources,
-                name ->
-                        PodLevelResources.isSupported(name)
-                                ? ResourceNames.anyResource(name)
-                                : List.of("supported values: \"cpu\", \"hugepages-\", \"memory\""));
+        validateRequirements(resources, ResourceNames::anyResource);
+        for (String list : LISTS) {
+            for (String name : resources.get(list).keys()) {
+                if (!PodLevelResources.isSupported(name)
+                        && ResourceNames.anyResource(name).isEmpty()) {
+                    resources
+                            .get(list)
+                            .key(name)
+                            .notSupported(
+                                    GoStrings.quote(name), List.of("cpu", "hugepages-", "memory"));
+                }
+            }
+        }
         requireCovered(spec, "requests", name -> true);
         requireCovered(spec, "limits", ResourceNames::isHugePages);
         List<Field> containers = spec.get("containers").items();

@@ -73,7 +73,7 @@ final class SecurityContextValidation {
                 .checkIfSet(PathValidation::descending);
         Field appArmor = validateProfile(context.get("appArmorProfile"), "AppArmor");
         if (appArmor.isSet()) {
-            appArmor.require();
+            appArmor.require("must be set when AppArmor type is Localhost");
         }
         appArmor.invalidIf(
                 !appArmor.is(appArmor.text().strip()), "must not be padded with whitespace");
@@ -82,9 +82,18 @@ final class SecurityContextValidation {
 
     /** Returns the profile's {@code localhostProfile}. */
     private static Field validateProfile(Field profile, String what) {
+        if (profile.isSet()) {
+            profile.get("type")
+                    .require(
+                            "type is required when "
+                                    + what.replace("App", "app")
+                                    + "Profile is set");
+        }
         Field name = profile.get("localhostProfile");
         if (!profile.get("type").is("Localhost")) {
-            name.invalidIf(name.isSet(), "can only be set when " + what + " type is Localhost");
+            // Upstream shows the whole profile of seccomp.
+            (what.equals("seccomp") ? name.with(profile.value()) : name)
+                    .invalidIf(name.isSet(), "can only be set when " + what + " type is Localhost");
         } else if (!name.isSet()) {
             name.required("must be set when " + what + " type is Localhost");
         }

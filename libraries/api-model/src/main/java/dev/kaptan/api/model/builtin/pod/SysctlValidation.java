@@ -28,7 +28,6 @@ final class SysctlValidation {
                 field.required("");
             } else if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
                 field.invalid(
-                        name,
                         "must have at most %d characters and match regex %s"
                                 .formatted(MAX_NAME_LENGTH, NAME));
             } else {

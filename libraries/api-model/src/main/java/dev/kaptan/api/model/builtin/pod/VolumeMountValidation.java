@@ -44,7 +44,7 @@ final class VolumeMountValidation {
             Field name = use.get("name");
             name.require();
             if (!volumes.containsKey(name.text())) {
-                name.notFound();
+                name.notFound("");
             }
             Field path = use.get(pathField);
             path.require();
@@ -90,7 +90,10 @@ final class VolumeMountValidation {
                                 && !volume.has("ephemeral"),
                         "can only use volume source type of PersistentVolumeClaim or Ephemeral for"
                                 + " block mode");
-        device.get("devicePath").check(PathValidation::withoutBacksteps);
+        Field path = device.get("devicePath");
+        path.invalidIf(
+                !PathValidation.withoutBacksteps(path.text()).isEmpty(),
+                "can not contain backsteps ('..')");
     }
 
     private static void requireDisjoint(
@@ -106,7 +109,8 @@ final class VolumeMountValidation {
             device.get(deviceField)
                     .invalidIf(
                             mounted.contains(device.get(deviceField).text()),
-                            "must not already exist in volumeMounts");
+                            "must not already exist %sin volumeMounts"
+                                    .formatted(mountField.equals("name") ? "" : "as a path "));
         }
     }
 }

@@ -9,8 +9,10 @@ import dev.kaptan.api.model.validation.ResourceNames;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -113,8 +115,10 @@ public final class LimitRangeStrategy implements KindStrategy {
                 limit,
                 request,
                 "default request value %s is greater than default limit value %s");
-        requireOrder(min, limit, limit, "min value %s is greater than default value %s");
-        requireOrder(limit, max, limit, "default value %s is greater than max value %s");
+        requireOrder(
+                min, limit, min.reportedAt(limit), "min value %s is greater than default value %s");
+        requireOrder(
+                limit, max, max.reportedAt(limit), "default value %s is greater than max value %s");
         if (!ResourceNames.isOvercommittable(name)) {
             requireOrder(
                     limit,
@@ -127,15 +131,17 @@ public final class LimitRangeStrategy implements KindStrategy {
             ratio.invalidIf(
                     ratio.quantity().compareTo(Quantity.of(1)) < 0,
                     "ratio %s is less than 1".formatted(ratio.text()));
+            BigDecimal low = min.quantity().amount();
+            BigDecimal high = max.quantity().amount();
             ratio.invalidIf(
                     min.isSet()
                             && max.isSet()
-                            && ratio.quantity()
-                                            .amount()
-                                            .multiply(min.quantity().amount())
-                                            .compareTo(max.quantity().amount())
-                                    > 0,
-                    "ratio %s is greater than max/min".formatted(ratio.text()));
+                            && ratio.quantity().amount().multiply(low).compareTo(high) > 0,
+                    String.format(
+                            Locale.ROOT,
+                            "ratio %s is greater than max/min = %f",
+                            ratio.text(),
+                            high.doubleValue() / low.doubleValue()));
         }
     }
 

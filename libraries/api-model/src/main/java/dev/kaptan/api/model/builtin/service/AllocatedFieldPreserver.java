@@ -4,7 +4,9 @@ import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 
 /** Preserves a Service's allocated IPs and node ports when an update omits them. */
 final class AllocatedFieldPreserver {
@@ -37,20 +39,20 @@ final class AllocatedFieldPreserver {
         }
     }
 
+    /**
+     * Ports correspond by name. A node port that the update moves to another port is not copied.
+     */
     private static void inheritNodePorts(ObjectNode spec, ObjectNode old) {
+        Set<Integer> requested = TypeDependentFieldPruner.nodePorts(spec);
+        var byName = new HashMap<String, Integer>();
+        Json.objectsAt(old, "ports")
+                .forEach(port ->
+                        byName.put(Json.text(port, "name"), port.path("nodePort").asInt(0)));
         for (ObjectNode port : Json.objectsAt(spec, "ports")) {
-            if (port.path("nodePort").asInt(0) == 0) {
-                Json.objectsAt(old, "ports").stream()
-                        .filter(before -> isSamePort(port, before))
-                        .filter(before -> before.path("nodePort").asInt(0) > 0)
-                        .findFirst()
-                        .ifPresent(before -> port.set("nodePort", before.get("nodePort")));
+            int before = byName.getOrDefault(Json.text(port, "name"), 0);
+            if (port.path("nodePort").asInt(0) == 0 && before != 0 && !requested.contains(before)) {
+                port.put("nodePort", before);
             }
         }
-    }
-
-    private static boolean isSamePort(ObjectNode port, ObjectNode before) {
-        return port.path("port").equals(before.path("port"))
-                && port.path("protocol").equals(before.path("protocol"));
     }
 }

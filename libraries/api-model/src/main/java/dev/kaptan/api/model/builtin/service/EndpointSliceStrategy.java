@@ -31,8 +31,8 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
     /** A change of labels counts as a new generation, because proxies select slices by them. */
     @Override
     public void prepareForUpdate(ObjectNode slice, ObjectNode old) {
-        dropTopology(slice);
         super.prepareForUpdate(slice, old);
+        dropTopology(slice);
         KindStrategySupport.bumpGenerationOnChangeOf("labels", slice, old);
     }
 
@@ -89,7 +89,7 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
 
     private static List<String> domainName(String text) {
         String name = text.replaceFirst("\\.$", "");
-        return name.contains(".")
+        return name.contains(".") || !NameValidation.dnsSubdomain(name).isEmpty()
                 ? NameValidation.dnsSubdomain(name)
                 : List.of("should be a domain with at least two segments separated by dots");
     }

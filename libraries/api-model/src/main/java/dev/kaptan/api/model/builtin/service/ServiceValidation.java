@@ -34,6 +34,7 @@ final class ServiceValidation {
         ObjectMetaValidation.validateLabels(spec.get("selector"));
         validatePorts(spec.get("ports"), type);
         ClusterIpValidation.validate(spec);
+        spec.get("healthCheckNodePort").or(1).checkPort();
         spec.get("externalIPs").items().forEach(ip -> ip.check(IpFields::endpointAddress));
         ServiceTrafficValidation.validate(service, release);
     }
@@ -77,13 +78,21 @@ final class ServiceValidation {
                     balancerClass.differsFrom(before.get("loadBalancerClass")),
                     "may not change once set");
         }
+        Field healthCheck = spec.get("healthCheckNodePort");
+        healthCheck.forbiddenIf(
+                healthCheck.isSet()
+                        && before.has("healthCheckNodePort")
+                        && healthCheck.differsFrom(before.get("healthCheckNodePort")),
+                "field is immutable");
         String address = spec.get("clusterIP").text();
         if (!before.get("clusterIP").isEmpty()
                 && !spec.get("type").is("ExternalName")
                 && !before.get("clusterIP").is(address)) {
-            spec.get("clusterIPs")
-                    .item(0)
-                    .invalidValue("[\"" + address + "\"]", "may not change once set");
+            Field first = spec.get("clusterIPs").item(0);
+            if (!address.equals("None")) {
+                first.check(address, IpFields::address);
+            }
+            first.invalidValue("[\"" + address + "\"]", "may not change once set");
         }
     }
 }

@@ -71,7 +71,7 @@ final class TypeDependentFieldPruner {
                 && spec.path("externalTrafficPolicy").asString("").equals("Local");
     }
 
-    private static Set<Integer> nodePorts(ObjectNode spec) {
+    static Set<Integer> nodePorts(ObjectNode spec) {
         var ports = new HashSet<Integer>();
         for (ObjectNode port : Json.objectsAt(spec, "ports")) {
             JsonNode number = port.path("nodePort");

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -109,15 +110,18 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
             amounts.keys().stream()
                     .map(amounts::key)
                     .forEach(amount ->
-                            amount.invalidIf(
-                                    amount.quantity().signum() < 0,
-                                    "must be a valid resource quantity"));
+                            amount.with(Json.number(amount.quantity().amount().longValue()))
+                                    .invalidIf(
+                                            amount.quantity().signum() < 0,
+                                            "must be a valid resource quantity"));
         }
         Field resizes = status.get("allocatedResourceStatuses");
         for (Field byResource : List.of(status.get("allocatedResources"), resizes)) {
             for (String name : byResource.keys()) {
-                if (ResourceNames.isNative(name) && !name.equals("storage")) {
-                    byResource.invalid(name, "supported values: \"storage\"");
+                if (ResourceNames.isNative(name)
+                        && !name.equals("storage")
+                        && NameValidation.qualifiedName(name).isEmpty()) {
+                    byResource.with(StringNode.valueOf(name)).requireOneOf("storage");
                 } else {
                     byResource.check(name, NameValidation::qualifiedName);
                 }
@@ -164,7 +168,10 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
                 && attributes.differsFrom(old.get("spec", "volumeAttributesClassName"))
                 && old.get("status", "currentVolumeAttributesClassName").isSet()) {
             attributes.forbidden(
-                    "may not be unset when status.currentVolumeAttributesClassName is not nil");
+                    "update to "
+                            + (attributes.isSet() ? "empty string" : "nil")
+                            + " is forbidden when status.currentVolumeAttributesClassName is not"
+                            + " nil");
         }
     }
 }

@@ -81,7 +81,7 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
     @Override
     public void validateCreate(Field volume) {
         Field spec = volume.get("spec");
-        PersistentVolumeClaimValidation.validateAccessModes(spec.get("accessModes"));
+        PersistentVolumeClaimValidation.validateAccessModes(spec.get("accessModes"), "");
         validateCapacity(spec.get("capacity"));
         validateSource(spec);
         if (Stream.of(

@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.builtin.volume;
 
-import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.validation.DeprecatedNodeLabels;
 import dev.kaptan.api.model.validation.Field;
@@ -19,10 +18,6 @@ import java.util.Set;
 public final class StorageClassStrategy implements KindStrategy {
     private static final int MAX_PARAMETERS = 512;
     private static final int MAX_PARAMETER_BYTES = 256 * 1024;
-
-    private static final KindStrategy IMMUTABLE_FIELDS =
-            new ImmutableFieldsStrategy(
-                    List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode"));
 
     @Override
     public void validateCreate(Field storageClass) {
@@ -54,12 +49,24 @@ public final class StorageClassStrategy implements KindStrategy {
     @Override
     public void validateUpdate(Field storageClass, Field old) {
         validateCreate(storageClass);
-        IMMUTABLE_FIELDS.validateUpdate(storageClass, old);
+        forbidUpdates(storageClass, old, "parameters", "provisioner", "reclaimPolicy");
+        storageClass.get("volumeBindingMode").requireUnchanged(old.get("volumeBindingMode"));
+    }
+
+    static void forbidUpdates(Field object, Field old, String... names) {
+        for (String name : names) {
+            object.get(name)
+                    .forbiddenIf(
+                            object.get(name).differsFrom(old.get(name)),
+                            "updates to " + name + " are forbidden.");
+        }
     }
 
     static void validateParameters(Field parameters) {
         parameters.limitItems(MAX_PARAMETERS);
-        parameters.invalidIf(parameters.keys().contains(""), "field can not be empty.");
+        if (parameters.keys().contains("")) {
+            parameters.invalid("", "field can not be empty.");
+        }
         if (parameters.keys().stream()
                         .mapToLong(key -> key.length() + parameters.key(key).text().length())
                         .sum()

@@ -34,7 +34,7 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
     }
 
     private static void validateInlineVolume(Field spec) {
-        PersistentVolumeClaimValidation.validateAccessModes(spec.get("accessModes"));
+        PersistentVolumeClaimValidation.validateAccessModes(spec.get("accessModes"), "");
         spec.get("csi")
                 .requiredIf(
                         !spec.has("csi"), "has to be specified in the context of inline volumes");

@@ -8,7 +8,10 @@ public final class ControllerRevisionStrategy implements KindStrategy {
 
     @Override
     public void validateCreate(Field revision) {
-        revision.get("data").requiredIf(!revision.get("data").isObject(), "data is mandatory");
+        Field data = revision.get("data");
+        data.requiredIf(
+                !data.isObject(),
+                data.isSet() ? "data must be a valid JSON object" : "data is mandatory");
         revision.get("revision").requireNonNegative();
     }
 

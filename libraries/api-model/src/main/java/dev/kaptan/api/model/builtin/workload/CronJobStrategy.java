@@ -52,7 +52,7 @@ public final class CronJobStrategy extends SpecStatusStrategy {
         Field job = spec.get("jobTemplate", "spec");
         job.get("selector").invalidIf(job.has("selector"), "`selector` will be auto-generated");
         if (job.get("manualSelector").flag()) {
-            job.get("manualSelector").requireOneOf("nil", "false");
+            job.get("manualSelector").notSupported(true, List.of("nil", "false"));
         }
         JobSpecValidation.validate(job);
     }

@@ -69,7 +69,10 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     void validateKindFields(Field spec) {
         Field strategy = spec.get("updateStrategy");
-        strategy.get("type").reportedAt(strategy).requireOneOf("OnDelete", "RollingUpdate");
+        var types = List.of("RollingUpdate", "OnDelete");
+        if (!types.contains(strategy.get("type").text())) {
+            strategy.notSupported(strategy.value(), types);
+        }
         spec.get("revisionHistoryLimit").requireNonNegative();
         if (!strategy.get("type").is("RollingUpdate")) {
             return;
@@ -92,5 +95,10 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     List<String> nameWarnings(ObjectNode set) {
         return List.of();
+    }
+
+    @Override
+    String kind() {
+        return "DaemonSet";
     }
 }

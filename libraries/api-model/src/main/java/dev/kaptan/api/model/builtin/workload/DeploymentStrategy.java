@@ -37,7 +37,10 @@ public final class DeploymentStrategy extends WorkloadStrategy {
     }
 
     private static void validateStrategy(Field strategy) {
-        strategy.get("type").reportedAt(strategy).requireOneOf("Recreate", "RollingUpdate");
+        var types = List.of("Recreate", "RollingUpdate");
+        if (!types.contains(strategy.get("type").text())) {
+            strategy.notSupported(strategy.value(), types);
+        }
         Field rolling = strategy.get("rollingUpdate");
         if (strategy.get("type").is("Recreate")) {
             rolling.forbidIfSet("may not be specified when strategy `type` is 'Recreate'");

@@ -1,6 +1,8 @@
 package dev.kaptan.api.model.builtin.workload;
 
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A set of completion indexes, written as {@code 0,2-4}.
@@ -16,7 +18,14 @@ record JobIndexes(TreeMap<Long, Long> intervals) {
         var intervals = new TreeMap<Long, Long>();
         long last = -1;
         for (String interval : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-            String[] ends = interval.split("-", 2);
+            String[] ends = interval.split("-", -1);
+            if (ends.length > 2) {
+                throw new IllegalArgumentException(
+                        "the fragment \""
+                                + interval
+                                + "\" violates the requirement that an index interval can have at"
+                                + " most two parts separated by '-'");
+            }
             long first = parseIndex(ends[0], last, completions);
             last = ends.length > 1 ? parseIndex(ends[1], first, completions) : first;
             intervals.put(first, last);
@@ -46,11 +55,15 @@ record JobIndexes(TreeMap<Long, Long> intervals) {
                 .sum();
     }
 
-    boolean overlaps(JobIndexes other) {
-        return intervals.entrySet().stream()
-                .anyMatch(interval -> {
-                    var nearest = other.intervals.floorEntry(interval.getValue());
-                    return nearest != null && nearest.getValue() >= interval.getKey();
-                });
+    OptionalLong firstOverlap(JobIndexes other) {
+        return Stream.concat(intervals.keySet().stream(), other.intervals.keySet().stream())
+                .filter(start -> contains(start) && other.contains(start))
+                .mapToLong(start -> start)
+                .min();
+    }
+
+    private boolean contains(long index) {
+        var nearest = intervals.floorEntry(index);
+        return nearest != null && nearest.getValue() >= index;
     }
 }

@@ -90,7 +90,8 @@ final class JobSpecValidation {
 
     /** Bounds the size of the list of failed indexes (KEP-3850). */
     private static void validateLargeJob(Field spec) {
-        spec.get("maxFailedIndexes").require();
+        spec.get("maxFailedIndexes")
+                .require("must be specified when completions is above " + MAX_INDEXED_PARALLELISM);
         for (Field count : List.of(spec.get("parallelism"), spec.get("maxFailedIndexes"))) {
             count.invalidIf(
                     count.number() > MAX_FAILURES_OF_LARGE_JOB,

@@ -53,6 +53,7 @@ final class JobStatusValidation {
                         && !spec.get("completions").differsFrom(spec.get("parallelism"));
         for (String name : isElastic ? List.of("failed") : List.of("failed", "succeeded")) {
             status.get(name)
+                    .or(0)
                     .invalidIf(
                             status.get(name).number() < old.status.get(name).number(),
                             "cannot decrease the %s counter".formatted(name));
@@ -166,17 +167,20 @@ final class JobStatusValidation {
         failed.invalidIf(
                 failed.isSet() && !spec.get("backoffLimitPerIndex").isSet(),
                 "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
-        failed.invalidIf(
-                parse(completed).overlaps(parse(failed)),
-                "failedIndexes and completedIndexes overlap");
+        parse("completedIndexes")
+                .firstOverlap(parse("failedIndexes"))
+                .ifPresent(index ->
+                        failed.invalid(
+                                "failedIndexes and completedIndexes overlap at index: " + index));
     }
 
-    private JobIndexes parse(Field indexes) {
+    private JobIndexes parse(String name) {
+        Field indexes = status.get(name);
         try {
             return JobIndexes.parse(
                     indexes.text(), spec.get("completions").value().asLong(Long.MAX_VALUE));
         } catch (IllegalArgumentException e) {
-            indexes.invalid("error parsing the indexes: " + e.getMessage());
+            indexes.invalid("error parsing %s: %s".formatted(name, e.getMessage()));
             return new JobIndexes(new TreeMap<>());
         }
     }

@@ -87,23 +87,18 @@ public final class JobStrategy extends SpecStatusStrategy {
         JobSpecValidation.validate(job.get("spec"));
         validateHostnames(job);
         var fixed = new ArrayList<>(IMMUTABLE);
-        if (!scalesByCompletions(job.object())) {
+        Field completions = job.get("spec", "completions");
+        if (!job.get("spec", "completionMode").is("Indexed")) {
             fixed.add("completions");
+        } else if (completions.differsFrom(old.get("spec", "completions"))) {
+            completions.invalidIf(
+                    completions.differsFrom(job.get("spec", "parallelism")),
+                    "can only be modified in tandem with spec.parallelism");
         }
         if (!SuspendedJobTemplateRules.allowsChange(job.object(), old.object())) {
             fixed.add("template");
         }
         fixed.forEach(field -> job.get("spec", field).requireUnchanged(old.get("spec", field)));
-    }
-
-    /**
-     * Returns whether this is an elastic indexed Job, whose completions equal its parallelism
-     * (KEP-3715).
-     */
-    private static boolean scalesByCompletions(ObjectNode job) {
-        JsonNode spec = job.path("spec");
-        return spec.path("completionMode").asString("").equals("Indexed")
-                && spec.path("completions").equals(spec.path("parallelism"));
     }
 
     @Override

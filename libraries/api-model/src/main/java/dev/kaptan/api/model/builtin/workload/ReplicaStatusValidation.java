@@ -37,8 +37,11 @@ final class ReplicaStatusValidation {
                 "cannot be greater than readyReplicas");
         Field collisions = status.get("collisionCount");
         Field before = old.get("collisionCount");
-        collisions.invalidIf(
-                before.isSet() && (!collisions.isSet() || collisions.number() < before.number()),
-                "cannot be decremented");
+        collisions
+                .or(0)
+                .invalidIf(
+                        before.isSet()
+                                && (!collisions.isSet() || collisions.number() < before.number()),
+                        "cannot be decremented");
     }
 }

@@ -50,4 +50,9 @@ public final class ReplicationControllerStrategy extends WorkloadStrategy {
     boolean isSelectorImmutable() {
         return false;
     }
+
+    @Override
+    String kind() {
+        return "ReplicationController";
+    }
 }

@@ -74,6 +74,15 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
             PersistentVolumeClaimValidation.validateSpec(claim.get("spec"));
         }
         spec.get("ordinals", "start").requireNonNegative();
+        Field policy = spec.get("podManagementPolicy");
+        policy.invalidIf(
+                !policy.is("OrderedReady") && !policy.is("Parallel") && !policy.isEmpty(),
+                "must be 'OrderedReady' or 'Parallel'");
+        Field type = spec.get("updateStrategy", "type");
+        spec.get("updateStrategy")
+                .invalidIf(
+                        !type.is("RollingUpdate") && !type.is("OnDelete") && !type.isEmpty(),
+                        "must be 'RollingUpdate' or 'OnDelete'");
         Field rolling = spec.get("updateStrategy", "rollingUpdate");
         rolling.invalidIf(
                 spec.get("updateStrategy", "type").is("OnDelete") && rolling.isSet(),
@@ -152,5 +161,10 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     @Override
     boolean isSelectorImmutable() {
         return false;
+    }
+
+    @Override
+    String kind() {
+        return "StatefulSet";
     }
 }

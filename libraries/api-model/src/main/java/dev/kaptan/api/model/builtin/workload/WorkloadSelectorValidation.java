@@ -4,18 +4,23 @@ import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.validation.Field;
 
+import java.util.Locale;
+
 /** Validates a workload's label selector and checks that it matches the Pod template. */
 final class WorkloadSelectorValidation {
 
     private WorkloadSelectorValidation() {}
 
-    static void validate(Field spec) {
+    static void validate(Field spec, String kind) {
         Field selector = spec.get("selector");
         if (selector.isSet()) {
             selector.invalidIf(
                     selector.get("matchLabels").isEmpty()
                             && selector.get("matchExpressions").isEmpty(),
-                    "empty selector is invalid for deployment");
+                    "empty selector is invalid for "
+                            + (kind.equals("ReplicaSet")
+                                    ? "deployment"
+                                    : kind.toLowerCase(Locale.ROOT)));
         } else {
             selector.required("");
         }

@@ -49,7 +49,12 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
 
     /** Validates the selector, which must match the template's labels. */
     void validateSelector(Field spec) {
-        WorkloadSelectorValidation.validate(spec);
+        WorkloadSelectorValidation.validate(spec, kind());
+    }
+
+    /** Returns the kind that errors name. Those of a Deployment name the ReplicaSet. */
+    String kind() {
+        return "ReplicaSet";
     }
 
     @Override
@@ -62,7 +67,7 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         Field template = spec.get("template");
         if (template.isSet()) {
             PodTemplateValidation.validateLongRunning(
-                    template.with(effectiveTemplate(spec.value())));
+                    template.with(effectiveTemplate(spec.value())), kind());
         } else {
             template.required("");
         }

@@ -82,7 +82,12 @@ public final class EmbeddedResourceValidation {
             FieldTypeChecker.check(resource, ObjectMetaSchema.RESOURCE);
         } catch (TypeMismatchException e) {
             metadata.invalidValue(
-                    ErrorValueFormatter.format(metadata.value()), String.valueOf(e.getMessage()));
+                    ErrorValueFormatter.format(metadata.value()),
+                    String.valueOf(e.getMessage())
+                            .replace("field .metadata.", "field ObjectMeta.")
+                            .replace(
+                                    "struct field .metadata of type map[string]interface {}",
+                                    "value of type v1.ObjectMeta"));
             return;
         }
         ObjectNode checked = Json.ensureObject(resource, "metadata");
