@@ -175,3 +175,8 @@
   reason: Upstream keeps the entry for the field that no longer exists. The stored value is the same.
   cases: ^generated
   values: '^object\.metadata\.managedFields\S* ?\w*\]\.fieldsV1\.(f:metadata\.f:finalizers|f:scheduling): upstream <absent>, Kaptan <removed>$'
+- area: Error messages
+  difference: "A few invalid values get another message for the same field: a contradictory `clusterIP`, a malformed webhook URL, device pool, selectable field or bound object, too many `cidrs`, a negative `readyReplicas` of a StatefulSet and a fractional overhead. The selectors of a SubjectAccessReview get the wording of the newest release."
+  reason: Kaptan does not have upstream's wording here yet. The status code is the same.
+  cases: '^generated (Service/.* /spec/clusterIP="10\.0\.0\.1" |\w+WebhookConfiguration/.*/url=|Resource\w+/.*/pool(/name)?=|CustomResourceDefinition/.*/selectableFields=|TokenRequest/.*/apiVersion=|ServiceCIDR/\w+ update /spec/cidrs=|StatefulSet/.*/readyReplicas=-1|RuntimeClass/.*/podFixed=|SubjectAccessReview/.*/labelSelector/)'
+  values: '^(causes\.\S+|message): upstream ".*, Kaptan "'

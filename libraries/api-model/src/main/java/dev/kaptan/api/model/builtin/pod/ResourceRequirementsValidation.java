@@ -139,7 +139,8 @@ final class ResourceRequirementsValidation {
             } else if (requests.contains("")
                     || request.isEmpty() && !requests.isEmpty()
                     || !requests.add(request)) {
-                reference.duplicate();
+                reference.duplicate(
+                        GoStrings.quote(request.isEmpty() ? name : name + "/" + request), "");
             }
         }
     }

@@ -31,7 +31,7 @@ final class ReplicaStatusValidation {
                         count.invalidIf(
                                 count.number() > status.get("replicas").number(),
                                 "cannot be greater than status.replicas"));
-        Field available = status.get("availableReplicas");
+        Field available = status.get("availableReplicas").or(0);
         available.invalidIf(
                 available.number() > status.get("readyReplicas").number(),
                 "cannot be greater than readyReplicas");
