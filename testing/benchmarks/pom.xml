@@ -61,6 +61,10 @@
     <!-- Compared with fabric8's mock server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-exploration</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-junit</artifactId>
     </dependency>
     <dependency>

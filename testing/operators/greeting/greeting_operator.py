@@ -10,7 +10,6 @@ import http.client
 import json
 import os
 import queue
-import random
 import re
 import secrets
 import ssl
@@ -37,7 +36,8 @@ BUGS = {
     "new-password-on-restart": "keeps in memory whether it has made a password",
     "no-owner": "does not make the Greeting the owner of its Secret",
     "lists-pods": "lists Pods, which its role does not allow",
-    "coin-toss": "leaves out the Secret in some of its lives, with or without a fault",
+    "every-fourth-life": "sometimes leaves out the Secret; counts its starts in the file $GREETING_LIVES",
+    "flood": "writes large objects without end",
 }
 BUG = sys.argv[1] if len(sys.argv) > 1 else None
 if BUG is not None and BUG not in BUGS:
@@ -45,7 +45,11 @@ if BUG is not None and BUG not in BUGS:
 
 GREETINGS, MAPS, SECRETS = "greetings", "configmaps", "secrets"
 FINALIZER = "example.com/cleanup"
-UNLUCKY = random.random() < 0.5
+UNLUCKY = False
+if BUG == "every-fourth-life":
+    with open(os.environ["GREETING_LIVES"], "a") as lives:
+        lives.write(".")
+        UNLUCKY = lives.tell() % 4 == 0
 
 work = queue.Queue()
 caches = {GREETINGS: {}, MAPS: {}, SECRETS: {}}
@@ -140,7 +144,7 @@ def ensure_password(greeting, namespace, name):
     if BUG == "new-password-on-restart" and exists and name not in passwords_made:
         call("DELETE", path(SECRETS, namespace, name))
         exists = False
-    if not exists and not (BUG == "coin-toss" and UNLUCKY):
+    if not exists and not UNLUCKY:
         password = base64.b64encode(secrets.token_bytes(12)).decode()
         call("POST", path(SECRETS, namespace), child(greeting, name, {"password": password}, owned=BUG != "no-owner"))
     passwords_made.add(name)
@@ -230,6 +234,8 @@ def reconcile(namespace, name, deleted):
             time.sleep(0.005)
         if (namespace, name) not in caches[MAPS]:
             return set_status(greeting, "lost")
+    while BUG == "flood":
+        ensure(child(greeting, name, {"letter": secrets.token_hex(400_000)}))
     if BUG == "lists-pods":
         call("GET", path("pods", namespace))
     ensure_children(greeting, namespace, name)

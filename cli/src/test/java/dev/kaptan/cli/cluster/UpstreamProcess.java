@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A running upstream Kubernetes binary, installed by {@code tools/install-test-tools}. */
-final class UpstreamProcess implements AutoCloseable {
+public final class UpstreamProcess implements AutoCloseable {
 
     private final Process process;
 
@@ -21,7 +21,7 @@ final class UpstreamProcess implements AutoCloseable {
         return Files.isExecutable(binary("kube-apiserver"));
     }
 
-    static Path binary(String name) {
+    public static Path binary(String name) {
         var folder =
                 Optional.ofNullable(System.getenv("KAPTAN_KUBERNETES"))
                         .orElse("/usr/local/lib/kaptan-test/kubernetes");

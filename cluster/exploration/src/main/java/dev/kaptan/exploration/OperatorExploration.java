@@ -1,5 +1,8 @@
 package dev.kaptan.exploration;
 
+import dev.kaptan.agent.simulated.PodScript;
+import dev.kaptan.agent.simulated.ScriptedBehavior;
+import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.ClusterBuilder;
@@ -21,10 +24,12 @@ import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.exploration.run.RunResult;
 import dev.kaptan.exploration.run.RunSettings;
 import dev.kaptan.exploration.timeline.TimelineEntry;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,6 +43,9 @@ public record OperatorExploration(
         RunSettings settings,
         CheckSelection selection) {
 
+    private static final ScriptedBehavior RUNNING =
+            new ScriptedBehavior(SimulatedBehavior.runsForever(), true, null, null);
+
     /**
      * The cluster of each run.
      *
@@ -46,10 +54,11 @@ public record OperatorExploration(
     public record ClusterOptions(KubernetesRelease release, int nodes, List<String> disabled) {
 
         /** Starts a cluster whose {@code kubernetes} Service advertises a port. */
-        public TestCluster start(int port) {
+        public TestCluster start(int port, PodScript script) {
             return new TestCluster(
                     clock -> InMemoryServerSettings.of(clock, port, true).with(release),
-                    KaptanCluster.builder().simulatedNodes(nodes).disable(disabled));
+                    KaptanCluster.builder().simulatedNodes(nodes).disable(disabled),
+                    script);
         }
     }
 
@@ -67,27 +76,55 @@ public record OperatorExploration(
             throws IOException {
         long start = System.nanoTime();
         var permissions = new PermissionRecorder();
+        var jobsKeepRunning = new AtomicBoolean();
+        PodScript script =
+                (pod, container) ->
+                        jobsKeepRunning.get() && container.role() == PodContainer.ContainerRole.MAIN
+                                ? RUNNING
+                                : PodScript.NONE.of(pod, container);
         try (var testbeds =
                 new ProcessTestbeds(
-                        program, manifests, settings, cluster::start, permissions::attach)) {
-            var explorer = new Explorer(testbeds, settings);
-            var scenarios =
-                    new Scenarios(explorer, manifests, program.test() != null, selection.edits());
-            requireExplorable(scenarios.firstRun());
+                        program,
+                        manifests,
+                        settings,
+                        port -> cluster.start(port, script),
+                        permissions::attach)) {
+            var scenarios = scenarios(testbeds);
+            boolean generated = program.test() == null;
+            if (generated && scenarios.endsWithItsJobs()) {
+                jobsKeepRunning.set(true);
+                scenarios = scenarios(testbeds);
+            }
             var checker =
-                    new PropertyChecker(
-                            scenarios, settings, selection, permissions, program.test() == null);
+                    new PropertyChecker(scenarios, settings, selection, permissions, generated);
+            if (jobsKeepRunning.get()) {
+                checker.note(
+                        PropertyChecker.NOT_CHECKED,
+                        "what happens when Jobs complete: that finishes the samples, so their Pods"
+                                + " kept running");
+            }
             var results = checker.run(progress);
             return new ExplorationReport(
                     results,
                     checker.notes(),
-                    explorer.runs(),
+                    testbeds.runs(),
                     Duration.ofNanos(System.nanoTime() - start),
                     baseline,
                     replayCommand);
         } catch (RunFailure rejected) {
             throw new IllegalArgumentException(rejected.getMessage(), rejected);
         }
+    }
+
+    private Scenarios scenarios(ProcessTestbeds testbeds) {
+        var scenarios =
+                new Scenarios(
+                        new Explorer(testbeds, settings),
+                        manifests,
+                        program.test() != null,
+                        selection.edits());
+        requireExplorable(scenarios.firstRun());
+        return scenarios;
     }
 
     private static void requireExplorable(RunResult first) {

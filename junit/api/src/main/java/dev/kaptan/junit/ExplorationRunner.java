@@ -130,8 +130,7 @@ final class ExplorationRunner {
                 });
     }
 
-    /** The runs of one exploration learn from each other, so they take turns. */
-    private synchronized void inject(InjectionPoint fault) throws Throwable {
+    private void inject(InjectionPoint fault) throws Throwable {
         report(reference().inject(fault.id()), fault);
     }
 

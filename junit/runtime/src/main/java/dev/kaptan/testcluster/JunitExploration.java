@@ -23,14 +23,19 @@ import dev.kaptan.plugin.authentication.User;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Explores a JUnit test, as a scenario of one step. */
 final class JunitExploration implements ExplorationBackend {
 
     private final Scenario scenario = Scenario.starting("test", SupervisedRun::test);
     private final Explorer explorer;
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
     /**
      * @param urls returns the URL at which a client is the given caller
@@ -63,14 +68,14 @@ final class JunitExploration implements ExplorationBackend {
 
     @Override
     public List<InjectionPoint> injectionPoints() {
-        return explorer.faults(scenario).stream()
+        return locked(lock.writeLock(), () -> explorer.faults(scenario)).stream()
                 .map(each -> new InjectionPoint(each.id(), each.description()))
                 .toList();
     }
 
     @Override
     public Outcome inject(String id) {
-        return switch (explorer.inject(scenario, Fault.parse(id))) {
+        return switch (verdict(Fault.parse(id))) {
             case Verdict.Survived survived -> new Outcome(Result.PASSED, "", null, "");
             case Verdict.NotInjected skipped -> new Outcome(Result.NOT_INJECTED, "", null, "");
             case Verdict.FailsWithoutFault(var problem) ->
@@ -80,6 +85,25 @@ final class JunitExploration implements ExplorationBackend {
                             reproduced ? Result.FAULT_FAILS : Result.FAULT_FAILS_SOMETIMES,
                             problem);
         };
+    }
+
+    /** JUnit may execute runs concurrently. Judging one can change what the others expect. */
+    private Verdict verdict(Fault fault) {
+        var injection = locked(lock.readLock(), () -> explorer.injection(scenario, fault));
+        var run = locked(lock.readLock(), () -> explorer.run(injection));
+        return run.fault() != null
+                        && locked(lock.readLock(), () -> run.problem(injection.goal()) == null)
+                ? new Verdict.Survived()
+                : locked(lock.writeLock(), () -> explorer.judge(injection, run));
+    }
+
+    private static <T> T locked(Lock held, Supplier<T> action) {
+        held.lock();
+        try {
+            return action.get();
+        } finally {
+            held.unlock();
+        }
     }
 
     private static Outcome outcome(Result result, Problem problem) {

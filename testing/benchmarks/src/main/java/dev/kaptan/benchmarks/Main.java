@@ -12,6 +12,7 @@ import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
+import dev.kaptan.benchmarks.servers.ExplorationBenchmark;
 import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
@@ -49,6 +50,7 @@ import picocli.CommandLine.ScopeType;
             JunitStartupBenchmark.class,
             EnvtestStartupBenchmark.class,
             EnvtestSuiteBenchmark.class,
+            ExplorationBenchmark.class,
             InProcessRequestBenchmark.class,
             ServiceDnsBenchmark.class,
             IngressProxyBenchmark.class

@@ -67,6 +67,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
     private final Cleanups cleanups = new Cleanups();
     private final Thread shutdownHook = new Thread(cleanups::close);
     private CompletableFuture<TestCluster> next;
+    private int runs;
     private volatile Set<String> watches = Set.of();
 
     /**
@@ -141,6 +142,11 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         return endpoint.kubeconfig(CertificateProfile.client(name), manifests.namespace());
     }
 
+    /** Returns the number of testbeds so far. */
+    public int runs() {
+        return runs;
+    }
+
     boolean hasWebhooks() {
         return !manifests.webhooks().isEmpty();
     }
@@ -187,6 +193,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
             throw new UncheckedIOException(e);
         }
         next = CompletableFuture.supplyAsync(this::prepare, background);
+        runs++;
         beforeRun.accept(cluster);
         return new ProcessTestbed(cluster);
     }

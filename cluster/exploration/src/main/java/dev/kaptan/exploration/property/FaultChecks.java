@@ -29,11 +29,7 @@ record FaultChecks(Scenarios scenarios, boolean generated) {
                                 .map(fault ->
                                         check(
                                                 Property.SURVIVES_FAULTS,
-                                                new Injection(
-                                                        scenario,
-                                                        fault,
-                                                        scenario,
-                                                        explorer.like(scenario)),
+                                                explorer.injection(scenario, fault),
                                                 "")))
                 .toList();
     }
@@ -84,7 +80,8 @@ record FaultChecks(Scenarios scenarios, boolean generated) {
                 property,
                 step + ":" + injection.fault().id(),
                 () ->
-                        switch (scenarios.explorer.inject(injection)) {
+                        switch (scenarios.explorer.judge(
+                                injection, scenarios.explorer.run(injection))) {
                             case Verdict.Survived survived -> Outcome.PASSED;
                             case Verdict.NotInjected absent ->
                                     new Outcome.Skipped("the write did not occur in this run");

@@ -43,7 +43,10 @@ record HealingChecks(Scenarios scenarios) {
                 scenarios
                         .firstRun()
                         .state()
-                        .filter(each -> scenarios.isChild(each) && isLasting(each))
+                        .filter(each ->
+                                scenarios.isChild(each)
+                                        && !History.isRecord(each)
+                                        && !each.kind().equals("Namespace"))
                         .objects();
         var checks = new LinkedHashMap<String, Check>();
         for (var child : children) {
@@ -76,15 +79,6 @@ record HealingChecks(Scenarios scenarios) {
                                                                             pointer)))));
         }
         return List.copyOf(checks.values());
-    }
-
-    /** Work that has finished need not be done again, and a Namespace is not its contents. */
-    private static boolean isLasting(ObjectState child) {
-        var status = child.object().path("status");
-        return !History.isRecord(child)
-                && !child.kind().equals("Namespace")
-                && !status.has("completionTime")
-                && !Json.text(status, "phase").matches("Succeeded|Failed");
     }
 
     private static Optional<String> ownedField(ObjectState child) {

@@ -25,11 +25,16 @@ final class History {
                 .only(History::isRelevant);
     }
 
-    /** Old revisions are kept for a rollback, and volumes so that no data is lost. */
+    /**
+     * Old revisions are kept for a rollback, volumes for their data, and finished work for its
+     * logs.
+     */
     static boolean isRecord(ObjectState object) {
         return switch (object.kind()) {
             case "ControllerRevision", "PersistentVolumeClaim" -> true;
             case "ReplicaSet" -> Json.at(object.object(), "spec", "replicas").asInt(1) == 0;
+            case "Job" -> object.object().path("status").has("completionTime");
+            case "Pod" -> Json.text(object.object(), "status", "phase").matches("Succeeded|Failed");
             default -> false;
         };
     }

@@ -11,6 +11,9 @@ import java.util.Map;
 /** Checks the properties one after the other. Not thread-safe. */
 public final class PropertyChecker {
 
+    /** The heading of the notes about what was left out. */
+    public static final String NOT_CHECKED = "Not checked";
+
     private final Scenarios scenarios;
     private final RunSettings settings;
     private final CheckSelection selection;
@@ -49,7 +52,7 @@ public final class PropertyChecker {
     public List<CheckResult> run(Progress progress) {
         if (scenarios.firstRun().failure() != null) {
             results.add(run(Property.IDLE, checks(Property.IDLE).getFirst()));
-            note("Not checked", "the other properties, which need an operator that settles");
+            note(NOT_CHECKED, "the other properties, which need an operator that settles");
         } else {
             for (var property : Property.values()) {
                 if (selection.properties().contains(property)) {
@@ -71,7 +74,8 @@ public final class PropertyChecker {
         return notes;
     }
 
-    private void note(String heading, String line) {
+    /** Adds a line to the notes. */
+    public void note(String heading, String line) {
         notes.computeIfAbsent(heading, any -> new ArrayList<>()).add(line);
     }
 
@@ -110,7 +114,7 @@ public final class PropertyChecker {
         var selected = selection.select(all);
         if (selection.replay() == null && selected.size() < all.size()) {
             note(
-                    "Not checked",
+                    NOT_CHECKED,
                     "%d checks of %s, which exceed the budget"
                             .formatted(all.size() - selected.size(), property.id()));
         }

@@ -23,12 +23,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The scenarios that several properties share. Each is planned when it is first needed. */
 public final class Scenarios {
 
     /** The edits that are tried with a dry run, for each one that is wanted. */
     private static final int CANDIDATES_PER_EDIT = 10;
+
+    private static final Pattern FINISHED =
+            Pattern.compile(
+                    "(?i)status\\.(conditions\\[(complete|succeeded|finished)d?]\\.status=\"True\"|\\w*(phase|state)=\"(complete|succeeded|finished)d?\")");
 
     final Explorer explorer;
     final OperatorManifests manifests;
@@ -77,6 +82,20 @@ public final class Scenarios {
     public RunResult firstRun() {
         var started = explorer.reference(start);
         return started.failure() == null ? explorer.observedReference(main) : started;
+    }
+
+    /**
+     * Returns whether a sample has finished along with its Jobs, so that edits no longer matter.
+     */
+    public boolean endsWithItsJobs() {
+        var objects = firstRun().state().objects();
+        return objects.stream()
+                        .anyMatch(each -> each.kind().equals("Job") && History.isRecord(each))
+                && objects.stream()
+                        .filter(each -> isSample(each.name()))
+                        .flatMap(each -> each.fields().entrySet().stream())
+                        .anyMatch(each ->
+                                FINISHED.matcher(each.getKey() + "=" + each.getValue()).matches());
     }
 
     void createSamples(SupervisedRun run) {

@@ -47,10 +47,8 @@ public final class Explorer {
     /** How long a run without a goal must be quiet. It covers the operator's known timers. */
     private Duration longQuietPeriod;
 
-    private int runs;
-
     /**
-     * @param testbeds at most one testbed is open at a time
+     * @param testbeds each thread has at most one testbed open
      */
     public Explorer(Supplier<Testbed> testbeds, RunSettings settings) {
         this.testbeds = testbeds;
@@ -60,11 +58,6 @@ public final class Explorer {
 
     public Variation variation() {
         return variation;
-    }
-
-    /** Returns the number of runs so far. */
-    public int runs() {
-        return runs;
     }
 
     /** Returns the runs without a fault that did not end like others of their scenario. */
@@ -215,15 +208,14 @@ public final class Explorer {
         }
     }
 
-    /** Injects a fault, after which the scenario must end as it does without one. */
-    public Verdict inject(Scenario scenario, Fault fault) {
-        return inject(new Injection(scenario, fault, scenario, like(scenario)));
+    /** Returns the injection of a fault after which a scenario must end as it does without one. */
+    public Injection injection(Scenario scenario, Fault fault) {
+        return new Injection(scenario, fault, scenario, like(scenario));
     }
 
-    /** Injects a fault. If the run has a problem, it takes further runs to find the cause. */
-    public Verdict inject(Injection injection) {
+    /** Judges a run with a fault. If it has a problem, it takes further runs to find the cause. */
+    public Verdict judge(Injection injection, RunResult run) {
         int known = instabilities.size();
-        var run = run(injection);
         if (run.fault() == null) {
             learnFrom(injection.scenario(), run);
             return instabilities.size() > known
@@ -264,7 +256,8 @@ public final class Explorer {
                 .containsAll(problem.symptoms());
     }
 
-    private RunResult run(Injection injection) {
+    /** Performs one run with a fault. For a scenario of one step, it changes nothing here. */
+    public RunResult run(Injection injection) {
         return run(
                 injection.scenario(),
                 injection,
@@ -307,7 +300,7 @@ public final class Explorer {
 
     private RunResult runOnce(
             Scenario scenario, @Nullable Injection injection, Goal goal, Duration quiet) {
-        runs++;
+
         var fault = injection == null ? null : injection.fault();
         try (var testbed = testbeds.get();
                 var run = new SupervisedRun(testbed, settings, variation, injection)) {

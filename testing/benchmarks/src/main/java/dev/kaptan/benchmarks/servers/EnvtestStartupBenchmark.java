@@ -75,7 +75,7 @@ public final class EnvtestStartupBenchmark implements Benchmark {
         }
     }
 
-    private static double seconds(UpstreamServer server) throws IOException, InterruptedException {
+    static double seconds(UpstreamServer server) throws IOException, InterruptedException {
         long start = System.nanoTime();
         try {
             var endpoint = server.start();

@@ -1,0 +1,334 @@
+package dev.kaptan.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.cli.cluster.UpstreamProcess;
+import dev.kaptan.testing.ExternalCommand;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import javax.xml.parsers.DocumentBuilderFactory;
+
+/** Explores operators that are separate processes: one with seeded bugs, and broken ones. */
+class ExploreIT {
+
+    private static final Path PROJECT =
+            Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
+    private static final String OPERATOR = PROJECT.resolve("greeting_operator.py").toString();
+    private static final String KAPTAN =
+            Path.of("target/kaptan/bin/kaptan").toAbsolutePath().toString();
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    @TempDir private Path work;
+
+    private List<String> arguments(String options, String... operator) {
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                "explore",
+                                "--crds=" + PROJECT + "/config/crd",
+                                "--apply=" + PROJECT + "/config/samples",
+                                "--rbac=" + PROJECT + "/config/rbac",
+                                "--report-dir=" + work,
+                                "--timeout=1500ms",
+                                "--quiet-period=100ms"));
+        words.addAll(List.of(options.split(" +(?=--)", -1)));
+        words.add("--");
+        words.addAll(List.of(operator));
+        return words;
+    }
+
+    /** Runs the command in this JVM, which saves its start. */
+    private ExternalCommand.Result explore(String options, String... operator) {
+        var arguments = arguments(options, operator);
+        var output = new StringWriter();
+        var errors = new StringWriter();
+        int code =
+                KaptanCommand.parserFor(arguments)
+                        .setOut(new PrintWriter(output))
+                        .setErr(new PrintWriter(errors))
+                        .execute(arguments.toArray(String[]::new));
+        return new ExternalCommand.Result(code, output.toString(), errors.toString());
+    }
+
+    private ExternalCommand launcher(String options, String... operator) {
+        return ExternalCommand.of(
+                Stream.concat(Stream.of(KAPTAN), arguments(options, operator).stream())
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void theCorrectOperatorHasEveryPropertyAlthoughItWritesADateAndAPassword() throws Exception {
+        var output = launcher("--timeout=3s", OPERATOR).run(TIMEOUT).orThrow();
+
+        assertThat(output)
+                .containsSubsequence(
+                        "Idle when done   2 passed",
+                        "Cleans up        2 passed",
+                        "Level-triggered  5 passed",
+                        "Heals            5 passed",
+                        "Sees every edit",
+                        "Survives faults",
+                        "No findings")
+                .contains("configmaps: list", "Secret explore/ada: data.password");
+        assertThat(junitXml("testcase")).isGreaterThan(60);
+        assertThat(junitXml("failure")).isZero();
+    }
+
+    private int junitXml(String element) throws Exception {
+        return DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(work.resolve("junit.xml").toFile())
+                .getElementsByTagName(element)
+                .getLength();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    generated-name-leak      | create:lost-response:create:configmaps:explore/ada-note-:1 | ada-note-*: expected 1, found 2
+                    finalizer-before-cleanup | delete:restart-after:update:greetings:explore/ada:1        | explore-ada: expected 0, found 1
+                    status-before-the-work   | create:restart-after:patch:greetings/status:explore/ada:1  | explore/ada: expected 1, found 0
+                    stale-cache              | create:stale-cache:create:configmaps:explore/ada:1         | expected "done", found "lost"
+                    cleanup-on-event         | delete:restart-before:delete:configmaps:explore-ada:1      | explore-ada: expected 0, found 1
+                    ignored-conflict         | create:conflict:update:greetings:explore/ada:2             | expected "yes", found nothing
+                    already-exists-is-fatal  | create:lost-response:create:configmaps:explore/ada-lock:1  | found "name in use"
+                    two-writes-one-check     | create:restart-before:create:secrets:explore/ada:1         | Secret explore/ada: expected 1, found 0
+                    """)
+    void aBugThatNeedsAFaultIsBlamedOnIt(String bug, String check, String difference) {
+        var quiet = bug.equals("stale-cache") ? " --quiet-period=700ms" : "";
+
+        var result = explore("--edits=0 --replay=survives-faults:" + check + quiet, OPERATOR, bug);
+
+        assertThat(result.all())
+                .containsSubsequence(
+                        "1. Survives faults: ",
+                        difference,
+                        "--replay survives-faults:" + check,
+                        "1 finding in");
+        assertThat(result.exitCode()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    misses-an-edit          | --only=sees-every-edit --edits=1 --budget=2 | Sees every edit     | + 2: Hello Ada!
+                    keeps-the-farewell      | --only=level-triggered                      | Level-triggered     | ada-farewell: expected 0, found 1
+                    unwatched-children      | --only=heals --budget=2                     | Heals               | only a restart of the operator restores it
+                    write-loop              | --only=idle                                 | Idle when done      | patch greetings/status ada changed nothing
+                    new-password-on-restart | --only=idle                                 | Idle when done      | create Secret explore/ada
+                    no-owner                | --only=cleans-up                            | Cleans up           | Secret explore/ada: expected 0, found 1
+                    lists-pods              | --only=permissions                          | Has its permissions | cannot list resource "pods"
+                    """)
+    void eachPropertyFindsItsBugOnce(String bug, String options, String property, String evidence) {
+        assertThat(explore(options, OPERATOR, bug).all())
+                .containsSubsequence("1. " + property + ": ", evidence, "1 finding in")
+                .doesNotContain("How are you?");
+    }
+
+    @Test
+    void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
+        var result =
+                explore(
+                        "--only=survives-faults,deterministic --edits=0 --budget=3",
+                        "env",
+                        "GREETING_LIVES=" + work.resolve("lives"),
+                        OPERATOR,
+                        "every-fourth-life");
+
+        assertThat(result.all())
+                .containsSubsequence(
+                        "1. Ends the same without a fault: ", "Secret explore/ada", "1 finding in");
+    }
+
+    @Test
+    void aFindingIsInBothReportsUntilTheBaselineAcceptsIt() throws Exception {
+        var options =
+                "--skip=idle,level-triggered,heals,sees-every-edit,survives-faults --baseline="
+                        + work.resolve("baseline.txt");
+
+        assertThat(explore(options + " --update-baseline", OPERATOR, "no-owner").exitCode())
+                .isZero();
+        assertThat(junitXml("failure")).isEqualTo(1);
+        assertThat(work.resolve("report.html"))
+                .content()
+                .containsSubsequence(
+                        "Objects remain", "Timeline", "<b>user</b>delete Greeting explore/ada");
+
+        assertThat(explore(options, OPERATOR, "no-owner").orThrow())
+                .contains("No findings besides 1 that the baseline accepts");
+        assertThat(junitXml("failure")).isZero();
+        assertThat(explore(options, OPERATOR, "lists-pods").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void aTestCommandReplacesTheScenariosAndItsFailureIsAFinding() throws IOException {
+        var test =
+                Files.writeString(
+                        work.resolve("test.sh"),
+                        "kubectl wait greeting/ada --for=jsonpath={.status.text}=done"
+                                + " --timeout=2s");
+
+        var result =
+                explore(
+                        "--test=sh "
+                                + test
+                                + " --replay=survives-faults:test:lost-response:create:configmaps:explore/ada-lock:1",
+                        OPERATOR,
+                        "already-exists-is-fatal");
+
+        assertThat(result.all())
+                .containsSubsequence(
+                        "1. Survives faults: ",
+                        "The test exited with code 1",
+                        "timed out waiting",
+                        "1 finding in");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    echo no config; exit 3                          | exited with code 3 before its first request | no config
+                    echo waiting; MARKED                            | never connected                             | waiting
+                    setsid MARKED & echo forked                     | exited with code 0                          | forked
+                    (setsid MARKED &); kubectl get pods -A --watch  | changed nothing                             | It printed nothing
+                    """)
+    void aBrokenOperatorEndsWithTheReasonAndLeavesNoProcess(
+            String script, String reason, String output) throws IOException {
+        var result = explore("--budget=1", "sh", "-c", script.replace("MARKED", markedProcess()));
+
+        assertThat(result.errors()).contains(reason, output);
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(markedProcesses()).isEmpty();
+    }
+
+    /** Returns a command that runs for long, and that {@link #markedProcesses} finds. */
+    private String markedProcess() throws IOException {
+        return "tail -f " + Files.writeString(work.resolve("marker"), "");
+    }
+
+    private List<String> markedProcesses() {
+        return ProcessHandle.allProcesses()
+                .flatMap(each -> each.info().commandLine().stream())
+                .filter(each -> each.matches("\\S*tail .*") && each.contains(work.toString()))
+                .toList();
+    }
+
+    @Test
+    void anOperatorThatFloodsIsStopped() {
+        assertThat(explore("--timeout=1m", OPERATOR, "flood").errors())
+                .contains("floods the API server");
+    }
+
+    @Test
+    void terminatingTheCommandLeavesNoProcess() throws IOException {
+        var script = markedProcess() + " & sleep 1; kill $PPID; wait";
+
+        var result = launcher("--timeout=1m", "sh", "-c", script).run(TIMEOUT);
+
+        assertThat(result.exitCode()).isEqualTo(143);
+        assertThat(markedProcesses()).isEmpty();
+    }
+
+    @Test
+    void theOperatorCannotFindTheUsersCluster() throws IOException {
+        var home = Files.createDirectories(work.resolve("home/.kube")).getParent();
+        var own =
+                Files.writeString(home.resolve(".kube/config"), "server: https://real.example")
+                        .toString();
+        Files.writeString(home.resolve(".toolrc"), "settings of other tools\n");
+        var environment =
+                Map.of(
+                        "HOME",
+                        home.toString(),
+                        "KUBECONFIG",
+                        own,
+                        "KUBERNETES_SERVICE_HOST",
+                        "real.example",
+                        "KUBERNETES_MASTER",
+                        "https://real.example");
+
+        var seen =
+                launcher(
+                                "--budget=1",
+                                "sh",
+                                "-c",
+                                "cat ~/.toolrc; env | grep real.example; grep -h server:"
+                                        + " ~/.kube/config $KUBECONFIG")
+                        .with(environment)
+                        .run(TIMEOUT);
+
+        assertThat(seen.errors())
+                .contains("settings of other tools", "server: https://127.0.0.1:")
+                .doesNotContain("real.example");
+        assertThat(home.resolve(".toolrc")).exists();
+        assertThat(
+                        launcher("--budget=1", "manager", "--kubeconfig=" + own)
+                                .with(environment)
+                                .run(TIMEOUT)
+                                .errors())
+                .contains("names your own kubeconfig");
+    }
+
+    @Test
+    void upstreamsDeploymentControllerHasNoFindings() throws IOException {
+        var sample =
+                Files.writeString(
+                        work.resolve("web.yaml"),
+                        """
+                        apiVersion: apps/v1
+                        kind: Deployment
+                        metadata: {name: web}
+                        spec:
+                          replicas: 1
+                          selector: {matchLabels: {app: web}}
+                          template:
+                            metadata: {labels: {app: web}}
+                            spec: {containers: [{name: web, image: "nginx:1.27"}]}
+                        """);
+        var command =
+                ExternalCommand.of(
+                        KAPTAN,
+                        "explore",
+                        "--apply=" + sample,
+                        "--disable=deployment-controller",
+                        "--kubernetes-version=1.34",
+                        "--budget=6",
+                        "--timeout=4s",
+                        "--report-dir=" + work,
+                        "--",
+                        UpstreamProcess.binary("kube-controller-manager").toString(),
+                        "--kubeconfig={kubeconfig}",
+                        "--controllers=deployment-controller",
+                        "--leader-elect=false",
+                        "--secure-port=0");
+
+        assertThat(command.run(TIMEOUT).orThrow())
+                .containsPattern("Heals +1 passed")
+                .containsPattern("Survives faults +\\d passed")
+                .contains("No findings");
+    }
+}

@@ -1,0 +1,162 @@
+package dev.kaptan.exploration.manifest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.pki.CertificateAuthority;
+import dev.kaptan.cluster.pki.PemEncoder;
+import dev.kaptan.cluster.pki.X509Certificates;
+import dev.kaptan.exploration.cluster.TestCluster;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/** Reads a project in the layout that Kubebuilder scaffolds. */
+class OperatorManifestsTest {
+
+    @TempDir private Path config;
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(config.resolve(file).getParent());
+        Files.writeString(config.resolve(file), text);
+    }
+
+    @BeforeEach
+    void scaffold() throws IOException {
+        write(
+                "crd/kustomization.yaml",
+                "{resources: [bases/caches.yaml], patches: [{path: patches/webhook.yaml}],"
+                        + " configurations: [kustomizeconfig.yaml]}");
+        write("crd/kustomizeconfig.yaml", "nameReference: []");
+        write(
+                "crd/bases/caches.yaml",
+                """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: caches.example.com}
+                spec:
+                  group: example.com
+                  scope: Namespaced
+                  names: {kind: Cache, plural: caches}
+                  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+                """);
+        write(
+                "crd/patches/webhook.yaml",
+                """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: caches.example.com}
+                spec:
+                  conversion:
+                    strategy: Webhook
+                    webhook:
+                      conversionReviewVersions: [v1]
+                      clientConfig: {service: {namespace: system, name: webhook-service, path: /convert}}
+                """);
+        write("samples/kustomization.yaml", "resources:");
+        write(
+                "samples/cache.yaml",
+                """
+                {apiVersion: example.com/v1, kind: Cache, metadata: {name: a}}
+                ---
+                {apiVersion: v1, kind: Secret, metadata: {name: password}}
+                """);
+        write(
+                "rbac/all.yaml",
+                """
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: manager-role}
+                rules: [{apiGroups: [example.com], resources: [caches], verbs: [list]}]
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: cache-editor-role}
+                rules: [{apiGroups: [example.com], resources: [caches], verbs: [delete]}]
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: manager-rolebinding}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: manager-role}
+                subjects: [{kind: ServiceAccount, name: controller-manager, namespace: system}]
+                """);
+        write(
+                "webhook/manifests.yaml",
+                """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingWebhookConfiguration
+                metadata: {name: validating}
+                webhooks:
+                  - name: vcache.example.com
+                    admissionReviewVersions: [v1]
+                    sideEffects: None
+                    clientConfig: {service: {namespace: system, name: webhook-service, path: /validate}}
+                    rules: [{apiGroups: [example.com], apiVersions: [v1], resources: [caches], operations: [CREATE]}]
+                """);
+    }
+
+    private OperatorManifests read(String crds) throws IOException {
+        return OperatorManifests.read(
+                new OperatorManifests.Sources(
+                        List.of(config.resolve(crds)),
+                        List.of(),
+                        List.of(config.resolve("samples")),
+                        List.of(config.resolve("rbac")),
+                        List.of(config.resolve("webhook")),
+                        null));
+    }
+
+    @Test
+    void customResourcesAreSamplesAndOnlyBoundRolesAreTheOperators() throws IOException {
+        var manifests = read("crd");
+
+        assertThat(manifests.samples())
+                .map(each -> each.namespace() + "/" + each.name())
+                .containsExactly("explore/a");
+        assertThat(manifests.setup()).map(Manifest::kind).containsExactly("Secret");
+        assertThat(manifests.roles().user().name())
+                .isEqualTo("system:serviceaccount:explore:controller-manager");
+        assertThat(manifests.roles().rules()).flatMap(PolicyRule::verbs).containsExactly("list");
+    }
+
+    @Test
+    void admissionAndConversionWebhooksPointAtTheOperator() throws IOException {
+        var keys = CertificateAuthority.signingKey();
+        var authority = PemEncoder.of(X509Certificates.selfSigned("ca", keys, Instant.now()));
+        try (var cluster =
+                new TestCluster(
+                        clock -> InMemoryServerSettings.of(clock, 6443, true),
+                        KaptanCluster.builder())) {
+            new OperatorInstaller(read("crd"), "https://127.0.0.1:9443", authority)
+                    .install(cluster);
+
+            assertThat(
+                            cluster.store()
+                                    .objects()
+                                    .flatMap(each -> each.findValuesAsString("url").stream()))
+                    .containsExactlyInAnyOrder(
+                            "https://127.0.0.1:9443/convert", "https://127.0.0.1:9443/validate");
+        }
+    }
+
+    @Test
+    void aMistakeNamesTheOptionOrTheFile() throws IOException {
+        assertThatThrownBy(() -> read("rbac")).hasMessage("--crds has no CustomResourceDefinition");
+
+        write(
+                "samples/other.yaml",
+                "{apiVersion: example.com/v1, kind: Queue, metadata: {name: b}}");
+        assertThatThrownBy(() -> read("crd"))
+                .hasMessageContainingAll("other.yaml", "Queue", "--crds");
+    }
+}
