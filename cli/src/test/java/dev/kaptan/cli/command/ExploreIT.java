@@ -44,7 +44,7 @@ class ExploreIT {
                                 "--apply=" + PROJECT + "/config/samples",
                                 "--rbac=" + PROJECT + "/config/rbac",
                                 "--report-dir=" + work,
-                                "--timeout=1500ms",
+                                "--timeout=2s",
                                 "--quiet-period=100ms"));
         words.addAll(List.of(options.split(" +(?=--)", -1)));
         words.add("--");
@@ -132,7 +132,7 @@ class ExploreIT {
             quoteCharacter = '`',
             textBlock =
                     """
-                    misses-an-edit          | --only=sees-every-edit --edits=1 --budget=2 | Sees every edit     | + 2: Hello Ada!
+                    misses-an-edit          | --only=sees-every-edit --edits=1 --budget=3 | Sees every edit     | + 2: Hello Ada!
                     keeps-the-farewell      | --only=level-triggered                      | Level-triggered     | ada-farewell: expected 0, found 1
                     unwatched-children      | --only=heals --budget=2                     | Heals               | only a restart of the operator restores it
                     write-loop              | --only=idle                                 | Idle when done      | patch greetings/status ada changed nothing
@@ -239,7 +239,7 @@ class ExploreIT {
 
     @Test
     void anOperatorThatFloodsIsStopped() {
-        assertThat(explore("--timeout=1m", OPERATOR, "flood").errors())
+        assertThat(explore("--timeout=2m", OPERATOR, "flood").errors())
                 .contains("floods the API server");
     }
 

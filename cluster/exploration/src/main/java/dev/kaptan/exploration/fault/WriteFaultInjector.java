@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ public final class WriteFaultInjector implements RequestInterceptor {
     private final Map<List<String>, Integer> occurrences = new ConcurrentHashMap<>();
     private final List<Fault> points = new CopyOnWriteArrayList<>();
     private final AtomicBoolean injected = new AtomicBoolean();
+    private final AtomicInteger inFlight = new AtomicInteger();
     private volatile boolean stale;
     private final Set<String> leases = ConcurrentHashMap.newKeySet();
     private volatile long lastRequestNanos = System.nanoTime();
@@ -99,6 +101,10 @@ public final class WriteFaultInjector implements RequestInterceptor {
         return injected.get();
     }
 
+    public boolean isRequestInFlight() {
+        return inFlight.get() > 0;
+    }
+
     public boolean isCacheStale() {
         return stale;
     }
@@ -107,13 +113,24 @@ public final class WriteFaultInjector implements RequestInterceptor {
      * Returns whether the operator has made a request within the period, or is about to retry one.
      */
     public boolean isOperatorActive(Duration period) {
-        return retryExpected || System.nanoTime() - lastRequestNanos < period.toNanos();
+        return retryExpected
+                || isRequestInFlight()
+                || System.nanoTime() - lastRequestNanos < period.toNanos();
     }
 
     @Override
     public ApiResponse intercept(ClientRequest request, Next next) throws InterruptedException {
-        lastRequestNanos = System.nanoTime();
         retryExpected = false;
+        inFlight.incrementAndGet();
+        try {
+            return serve(request, next);
+        } finally {
+            lastRequestNanos = System.nanoTime();
+            inFlight.decrementAndGet();
+        }
+    }
+
+    private ApiResponse serve(ClientRequest request, Next next) throws InterruptedException {
         if (!request.isWrite()) {
             return next.proceed();
         }

@@ -93,9 +93,9 @@ record LifecycleChecks(Scenarios scenarios) {
         var reason = scenarios.whyUnusable(each);
         return reason != null
                 ? new Outcome.Skipped(reason)
-                : check(
+                : scenarios.outcome(
                         "After %s, the state is not that of creating it so".formatted(each.edit()),
-                        each.edited());
+                        scenarios.check(each));
     }
 
     private Outcome revert(Scenarios.EditScenarios each) {

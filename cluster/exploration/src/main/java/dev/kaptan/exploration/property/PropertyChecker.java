@@ -98,7 +98,15 @@ public final class PropertyChecker {
             case CLEANS_UP -> lifecycle.cleansUp();
             case LEVEL_TRIGGERED -> lifecycle.levelTriggered();
             case HEALS -> new HealingChecks(scenarios).checks();
-            case SEES_EVERY_EDIT -> faults.seesEveryEdit();
+            case SEES_EVERY_EDIT -> {
+                if (scenarios.typicalEdit().isEmpty()) {
+                    note(
+                            NOT_CHECKED,
+                            "edits during a write: no edit had an effect and was level-triggered;"
+                                    + " --edits tries more");
+                }
+                yield faults.seesEveryEdit();
+            }
             case SURVIVES_FAULTS -> faults.survivesFaults();
             case DETERMINISTIC, PERMISSIONS -> List.of();
         };

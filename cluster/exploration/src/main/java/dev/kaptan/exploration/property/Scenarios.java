@@ -184,16 +184,15 @@ public final class Scenarios {
         if (created.failure() != null) {
             return "the edited sample cannot be created: " + created.failure().getMessage();
         }
-        // A correct operator keeps what it has made if it is paused, or the new spec is invalid.
-        long before =
-                explorer.reference(main).state().objects().stream().filter(this::isChild).count();
-        long after = created.state().objects().stream().filter(this::isChild).count();
-        boolean madeUp = each.edit().after().isString() && each.edit().before().isString();
-        if (after < before && (after == 0 || madeUp)) {
+        // The run may have ended too early, so it is observed for longer before it counts.
+        if (isRefused(each.edit(), created)
+                && isRefused(each.edit(), explorer.observedReference(each.created()))) {
             return "the operator does not accept the edited sample";
         }
         boolean hasEffect =
-                History.like(explorer, main).unmetBy(created.state()).stream()
+                History.like(explorer, main)
+                        .unmetBy(explorer.reference(each.created()).state())
+                        .stream()
                         .anyMatch(difference ->
                                 !(difference instanceof Difference.Field field
                                         && isSample(field.object())
@@ -201,14 +200,27 @@ public final class Scenarios {
         return hasEffect ? null : "the operator does the same with and without this edit";
     }
 
+    /** A correct operator keeps what it has made if it is paused, or if the new spec is invalid. */
+    private boolean isRefused(Edit edit, RunResult created) {
+        long before = firstRun().state().objects().stream().filter(this::isChild).count();
+        long after = created.state().objects().stream().filter(this::isChild).count();
+        return after < before
+                && (after == 0 || (edit.before().isString() && edit.after().isString()));
+    }
+
+    /** Returns how the state after a usable edit differs from that of the sample created so. */
+    @Nullable Problem check(EditScenarios each) {
+        if (explorer.check(each.edited()) != null) {
+            explorer.observedReference(each.created());
+        }
+        return explorer.check(each.edited());
+    }
+
     /** Returns the first edit that has an effect and that the operator handles well. */
     Optional<EditScenarios> typicalEdit() {
-        var usable =
-                edits().stream()
-                        .filter(each ->
-                                whyUnusable(each) == null
-                                        && explorer.reference(each.edited()).failure() == null);
-        return usable.filter(each -> explorer.check(each.edited()) == null).findFirst();
+        return edits().stream()
+                .filter(each -> whyUnusable(each) == null && check(each) == null)
+                .findFirst();
     }
 
     /**

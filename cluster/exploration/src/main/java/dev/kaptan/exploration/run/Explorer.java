@@ -144,7 +144,9 @@ public final class Explorer {
         if (problem == null || problem.run().failure() != null) {
             return problem;
         }
-        repeat(scenario);
+        if (referenceOf(scenario).runs.size() < 2) {
+            repeat(scenario);
+        }
         var all =
                 referenceOf(scenario).accepted().stream()
                         .map(run -> run.problem(scenario.goal()))

@@ -156,7 +156,8 @@ public final class SupervisedRun implements AutoCloseable {
             boolean finished =
                     (current && isSilent(period))
                             || (hasPassed(unchangedPeriod, changes.changedAt)
-                                    && (goal != Goal.NONE || !operator.isBusy()));
+                                    && (goal != Goal.NONE
+                                            || !(operator.isBusy() || faults.isRequestInFlight())));
             if (changes.met && finished && testbed.cluster().busy().isEmpty()) {
                 return state;
             }
@@ -252,6 +253,7 @@ public final class SupervisedRun implements AutoCloseable {
                                         TimelineEntry::summary, Collectors.counting()))
                         .entrySet()
                         .stream()
+                        .filter(each -> each.getValue() > 1)
                         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                         .limit(MAX_REPEATED_WRITES)
                         .map(each -> "\n  " + each.getValue() + " times " + each.getKey())
