@@ -110,7 +110,7 @@ final class JunitExploration implements ExplorationBackend {
         var failure = problem.run().failure();
         var text =
                 failure == null
-                        ? "The final state differs from that of the first run without faults:\n"
+                        ? "The final state differs from that of the run without faults:\n"
                                 + problem.describe().indent(2).stripTrailing()
                         : problem.describe();
         return new Outcome(

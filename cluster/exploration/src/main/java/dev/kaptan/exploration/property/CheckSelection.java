@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /**
  * The checks that run.
  *
- * @param replay the ID of the only check, or null
+ * @param replay the ID of the only check or property, or null
  * @param budget the most checks of one property; more are sampled evenly
  * @param edits the most edits of the samples
  */
@@ -32,7 +32,7 @@ public record CheckSelection(
      * @throws IllegalArgumentException if the check to replay is not among them
      */
     List<Check> select(List<Check> all) {
-        if (replay == null) {
+        if (replay == null || !replay.contains(":")) {
             int count = Math.min(all.size(), budget);
             return IntStream.range(0, count)
                     .mapToObj(i -> all.get((int) ((long) i * all.size() / count)))

@@ -26,10 +26,10 @@ public final class PermissionRecorder {
 
     private final Set<RequestInfo> requests = ConcurrentHashMap.newKeySet();
     private final Map<String, Denial> denials = Collections.synchronizedMap(new LinkedHashMap<>());
-    private volatile String check = "";
+    private volatile String check = Property.PERMISSIONS.id();
 
     /**
-     * @param check the ID of the check in which it first occurred; empty for the first run
+     * @param check the ID of the check or property in which it first occurred
      */
     record Denial(String permission, String message, String check) {}
 

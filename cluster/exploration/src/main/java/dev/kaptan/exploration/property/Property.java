@@ -23,6 +23,10 @@ public enum Property {
         this.title = title;
     }
 
+    boolean hasChecks() {
+ return this != DETERMINISTIC && this != PERMISSIONS;
+ }
+
     public String title() {
         return title;
     }

@@ -55,7 +55,7 @@ public final class PropertyChecker {
             note(NOT_CHECKED, "the other properties, which need an operator that settles");
         } else {
             for (var property : Property.values()) {
-                if (selection.properties().contains(property)) {
+                if (selection.properties().contains(property) && property.hasChecks()) {
                     check(property, progress);
                 }
             }
@@ -113,12 +113,8 @@ public final class PropertyChecker {
     }
 
     private void check(Property property, Progress progress) {
-        permissions.beginCheck("");
+        permissions.beginCheck(property.id());
         var all = checks(property);
-        if (all.isEmpty()
-                && (selection.replay() == null || Property.of(selection.replay()) != property)) {
-            return;
-        }
         var selected = selection.select(all);
         if (selection.replay() == null && selected.size() < all.size()) {
             note(
