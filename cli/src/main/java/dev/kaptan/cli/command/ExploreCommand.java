@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,8 @@ final class ExploreCommand implements Callable<Integer> {
 
     private static final int FINDINGS = 2;
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
+    private static final Path POD_TOKEN =
+            Path.of("/var/run/secrets/kubernetes.io/serviceaccount/token");
     private static final String REPLAY = "--replay";
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -68,30 +71,38 @@ final class ExploreCommand implements Callable<Integer> {
                             + " and {certs} for the folder of its webhook certificate")
     private List<String> command = new ArrayList<>();
 
-    @Option(names = "--crds", paramLabel = "PATH", description = "File or folder with CRDs")
+    @Option(
+            names = "--crds",
+            paramLabel = "PATH",
+            arity = "1..*",
+            description = "File or folder with CRDs")
     private List<Path> crds = new ArrayList<>();
 
     @Option(
             names = "--apply",
             paramLabel = "PATH",
+            arity = "1..*",
             description = "Samples that the scenarios create, edit and delete")
     private List<Path> samples = new ArrayList<>();
 
     @Option(
             names = "--setup",
             paramLabel = "PATH",
+            arity = "1..*",
             description = "Objects that exist before the operator starts")
     private List<Path> setup = new ArrayList<>();
 
     @Option(
             names = "--rbac",
             paramLabel = "PATH",
+            arity = "1..*",
             description = "The operator's roles and bindings (default: it is an administrator)")
     private List<Path> rbac = new ArrayList<>();
 
     @Option(
             names = "--webhooks",
             paramLabel = "PATH",
+            arity = "1..*",
             description = "The operator's webhook configurations")
     private List<Path> webhooks = new ArrayList<>();
 
@@ -217,6 +228,13 @@ final class ExploreCommand implements Callable<Integer> {
             description = "Kubernetes release whose API is served (default ${DEFAULT-VALUE})")
     private String version = KubernetesRelease.DEFAULT.toString();
 
+    @Option(
+            names = "--in-pod",
+            description =
+                    "Run although this is a Pod with a ServiceAccount token, which an operator"
+                            + " might use instead of KUBECONFIG")
+    private boolean inPod;
+
     private long reportedAt = System.nanoTime();
 
     @Override
@@ -226,25 +244,30 @@ final class ExploreCommand implements Callable<Integer> {
                 baseline == null || updateBaseline
                         ? Baseline.NONE
                         : Baseline.parse(Files.readString(baseline));
-        Files.createDirectories(reports);
+        var page = Files.createDirectories(reports).resolve("report.html");
+        var xml = reports.resolve("junit.xml");
+        Files.deleteIfExists(page);
+        Files.deleteIfExists(xml);
         var out = spec.commandLine().getOut();
-        out.println("Exploring " + shellWords(command));
+        out.println("Exploring " + shellWords(command) + ", first without faults");
         out.flush();
         var report = exploration.run(this::showProgress, accepted, this::replayCommand);
-        var page = reports.resolve("report.html");
-        DurableFiles.write(page, HtmlReport.render(report), DurableFiles.Mode.READABLE);
-        DurableFiles.write(
-                reports.resolve("junit.xml"),
-                JunitXmlReport.render(report),
-                DurableFiles.Mode.READABLE);
         out.println(TextReport.render(report) + "\nReport: " + page);
-        if (updateBaseline && baseline != null) {
-            DurableFiles.write(
-                    baseline, Baseline.render(report.results()), DurableFiles.Mode.READABLE);
-            out.println("Baseline: " + baseline);
-        }
         out.flush();
+        write(page, HtmlReport.render(report));
+        write(xml, JunitXmlReport.render(report));
+        if (updateBaseline && baseline != null) {
+            write(baseline, Baseline.render(report.results()));
+        }
         return updateBaseline || report.findings().isEmpty() ? 0 : FINDINGS;
+    }
+
+    /** Replaces half a surrogate pair, in which a shortened value may end. */
+    private static void write(Path file, String text) throws IOException {
+        DurableFiles.write(
+                file,
+                new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8),
+                DurableFiles.Mode.READABLE);
     }
 
     private OperatorExploration exploration() throws IOException {
@@ -258,9 +281,16 @@ final class ExploreCommand implements Callable<Integer> {
                     "--update-baseline needs --baseline FILE, and all checks: leave out --replay"
                             + " and --only");
         }
+        if (!inPod && Files.isReadable(POD_TOKEN)) {
+            throw new IllegalArgumentException(
+                    "the operator could reach the cluster that runs this Pod; set"
+                            + " automountServiceAccountToken: false, or pass --in-pod");
+        }
         var properties = EnumSet.allOf(Property.class);
         if (!only.isEmpty()) {
-            properties.retainAll(only.stream().map(Property::of).toList());
+            var wanted = only.stream().map(Property::of).toList();
+            wanted.forEach(this::requireCheckable);
+            properties.removeIf(each -> each != Property.DETERMINISTIC && !wanted.contains(each));
         }
         skipped.stream().map(Property::of).forEach(properties::remove);
         return new OperatorExploration(
@@ -280,6 +310,17 @@ final class ExploreCommand implements Callable<Integer> {
                         GoDuration.parseNonNegative(timeout),
                         ignoredFields()),
                 new CheckSelection(properties, replay, budget, edits));
+    }
+
+    private void requireCheckable(Property property) {
+        if (property == Property.PERMISSIONS && rbac.isEmpty()) {
+            throw new IllegalArgumentException("checking permissions needs --rbac");
+        }
+        if (test != null && property.needsSamples()) {
+            throw new IllegalArgumentException(
+                    "checking %s needs the generated scenarios, which --test replaces"
+                            .formatted(property.id()));
+        }
     }
 
     private Map<String, List<String>> ignoredFields() {
@@ -317,6 +358,10 @@ final class ExploreCommand implements Callable<Integer> {
                 new LinkedHashSet<>(spec.commandLine().getParseResult().matchedOptions())) {
             if (!Set.of(REPLAY, "--only", "--skip", "--budget", "--baseline", "--update-baseline")
                     .contains(option.longestName())) {
+                if (option.typeInfo().isBoolean()) {
+                    words.add(option.longestName());
+                    continue;
+                }
                 option.originalStringValues()
                         .forEach(value -> words.addAll(List.of(option.longestName(), value)));
             }

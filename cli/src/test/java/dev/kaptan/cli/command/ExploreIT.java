@@ -150,7 +150,7 @@ class ExploreIT {
     void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
         var result =
                 explore(
-                        "--only=survives-faults,deterministic --edits=0 --budget=3",
+                        "--only=survives-faults --edits=0 --budget=3",
                         "env",
                         "GREETING_LIVES=" + work.resolve("lives"),
                         OPERATOR,

@@ -74,12 +74,9 @@ public record OperatorInstaller(
         cluster.awaitIdle(TIMEOUT);
     }
 
-    /** Without webhook configurations, the operator serves no conversions either. */
     private void routeConversion(ObjectNode crd) {
         var webhook = Json.objectAt(crd, "spec", "conversion", "webhook");
-        if (webhook != null && manifests.webhooks().isEmpty()) {
-            Json.ensureObject(crd, "spec").remove("conversion");
-        } else if (webhook != null) {
+        if (webhook != null) {
             route(webhook);
         }
     }

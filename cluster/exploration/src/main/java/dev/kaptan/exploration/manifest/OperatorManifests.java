@@ -91,17 +91,30 @@ public record OperatorManifests(
                         : OperatorRoles.of(ManifestFiles.read(sources.rbac()), namespace),
                 only(
                         "(Mutating|Validating)WebhookConfiguration",
-                        "--webhooks",
+                        crds.stream().anyMatch(OperatorManifests::converts) ? null : "--webhooks",
                         sources.webhooks()));
     }
 
-    private static List<Manifest> only(String kinds, String option, List<Path> paths)
+    /** Returns whether the cluster calls the operator, for admission or for conversion. */
+    public boolean hasWebhooks() {
+        return !webhooks.isEmpty() || crds.stream().anyMatch(OperatorManifests::converts);
+    }
+
+    private static boolean converts(Manifest crd) {
+        var spec = crd.object().path("spec");
+        return spec.path("conversion").has("webhook") && spec.path("versions").size() > 1;
+    }
+
+    /**
+     * @param option for the error if there is no such object; null if that is no error
+     */
+    private static List<Manifest> only(String kinds, @Nullable String option, List<Path> paths)
             throws IOException {
         var found =
                 ManifestFiles.read(paths).stream()
                         .filter(each -> each.kind().matches(kinds))
                         .toList();
-        if (found.isEmpty() && !paths.isEmpty()) {
+        if (option != null && found.isEmpty() && !paths.isEmpty()) {
             throw new IllegalArgumentException(
                     option + " has no " + kinds.replaceAll("\\(.*\\)", ""));
         }

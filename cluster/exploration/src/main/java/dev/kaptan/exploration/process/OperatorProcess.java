@@ -149,7 +149,7 @@ final class OperatorProcess implements OperatorInstance {
                     + " in its arguments, {kubeconfig} stands for that file.";
         }
         return shared.hasWebhooks() && !isListening(shared.program.webhookPort())
-                ? "The operator serves no webhooks on 127.0.0.1:%d. Set --webhook-port, or leave out --webhooks."
+                ? "The operator serves no webhooks on 127.0.0.1:%d. Set --webhook-port, or leave out --webhooks and the conversion of the CRDs."
                         .formatted(shared.program.webhookPort())
                 : "The operator did not finish starting.";
     }

@@ -148,7 +148,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
     }
 
     boolean hasWebhooks() {
-        return !manifests.webhooks().isEmpty();
+        return manifests.hasWebhooks();
     }
 
     /** Returns the watches that the operator had opened when it first finished starting. */

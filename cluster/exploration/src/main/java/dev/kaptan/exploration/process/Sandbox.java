@@ -32,6 +32,7 @@ final class Sandbox implements AutoCloseable {
     private final Path temporary = root.resolve("tmp");
     private final Set<ProcessTree> running = new HashSet<>();
     private final Path certificates;
+    private final Set<Path> written = new HashSet<>();
     private boolean closed;
 
     /**
@@ -60,10 +61,13 @@ final class Sandbox implements AutoCloseable {
         Files.createDirectories(temporary);
         Files.createDirectories(certificates);
         for (var file : files.entrySet()) {
-            DurableFiles.write(
-                    certificates.resolve(file.getKey()),
-                    file.getValue(),
-                    DurableFiles.Mode.PRIVATE);
+            var target = certificates.resolve(file.getKey());
+            if (Files.exists(target) && !written.contains(target)) {
+                throw new IllegalArgumentException(
+                        target + " exists; move it away, or choose another --webhook-cert-dir");
+            }
+            written.add(target);
+            DurableFiles.write(target, file.getValue(), DurableFiles.Mode.PRIVATE);
         }
     }
 
@@ -105,6 +109,9 @@ final class Sandbox implements AutoCloseable {
     public synchronized void close() throws IOException {
         closed = true;
         running.forEach(ProcessTree::kill);
+        for (var file : written) {
+            Files.deleteIfExists(file);
+        }
         FileTrees.delete(root);
     }
 }

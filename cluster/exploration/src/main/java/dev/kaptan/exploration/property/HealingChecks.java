@@ -36,7 +36,7 @@ record HealingChecks(Scenarios scenarios) {
                     "CronJob",
                     "/spec/jobTemplate" + IMAGE,
                     "Service",
-                    "/spec/ports/0/port");
+                    "/spec/ports/0/targetPort");
 
     List<Check> checks() {
         var children =

@@ -90,6 +90,11 @@ record LifecycleChecks(Scenarios scenarios) {
     }
 
     private Outcome edit(Scenarios.EditScenarios each) {
+        var failed = scenarios.explorer.check(each.created());
+        if (failed != null) {
+            return scenarios.outcome(
+                    "The operator fails on a sample that is created after " + each.edit(), failed);
+        }
         var reason = scenarios.whyUnusable(each);
         return reason != null
                 ? new Outcome.Skipped(reason)

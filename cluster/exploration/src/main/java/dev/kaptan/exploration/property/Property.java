@@ -23,9 +23,14 @@ public enum Property {
         this.title = title;
     }
 
+    /** Returns whether a test of the user is not enough to check it. */
+    public boolean needsSamples() {
+        return hasChecks() && this != IDLE && this != SURVIVES_FAULTS;
+    }
+
     boolean hasChecks() {
- return this != DETERMINISTIC && this != PERMISSIONS;
- }
+        return this != DETERMINISTIC && this != PERMISSIONS;
+    }
 
     public String title() {
         return title;

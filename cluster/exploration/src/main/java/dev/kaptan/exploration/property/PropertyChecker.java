@@ -82,7 +82,7 @@ public final class PropertyChecker {
     private List<Check> checks(Property property) {
         var lifecycle = new LifecycleChecks(scenarios);
         var faults = new FaultChecks(scenarios, generated);
-        if (!generated && property != Property.IDLE && property != Property.SURVIVES_FAULTS) {
+        if (!generated && property.needsSamples()) {
             return List.of();
         }
         return switch (property) {
@@ -144,6 +144,9 @@ public final class PropertyChecker {
 
     private void judgeAllRuns() {
         if (selection.properties().contains(Property.DETERMINISTIC)) {
+            if (scenarios.firstRun().failure() == null) {
+                scenarios.explorer.faults(scenarios.main); // compares at least two runs
+            }
             var unstable = scenarios.explorer.instabilities();
             unstable.forEach(each ->
                     add(
@@ -177,7 +180,7 @@ public final class PropertyChecker {
             if (permissions.denials().isEmpty()) {
                 add(Property.PERMISSIONS, "all-runs", "", Outcome.PASSED);
             }
-            if (selection.replay() == null) {
+            if (selection.properties().size() == Property.values().length) {
                 permissions
                         .unused(rules)
                         .forEach(each -> note("Permissions that no run has used", each));

@@ -118,11 +118,26 @@ public final class Scenarios {
         var left =
                 state.filter(each ->
                         isSample(each.name())
-                                || (isChild(each) && !each.kind().equals("PersistentVolumeClaim"))
+                                || (isChild(each)
+                                        && !isShared(each)
+                                        && !each.kind().equals("PersistentVolumeClaim"))
                                 || (each.kind().equals("Namespace")
                                         && each.fields()
                                                 .containsKey("metadata.deletionTimestamp")));
         return explorer.variation().differences(FinalState.EMPTY, left);
+    }
+
+    /**
+     * An object that is not near a sample and names none, such as a Namespace for Leases, serves
+     * all.
+     */
+    private boolean isShared(ObjectState object) {
+        var text = object.name() + object.fields();
+        return manifests.samples().stream()
+                .noneMatch(each ->
+                        text.contains(each.name())
+                                || (!each.namespace().isEmpty()
+                                        && text.contains(each.namespace())));
     }
 
     /** Returns the edits that the API server and the operator's webhooks accept. */
@@ -239,11 +254,21 @@ public final class Scenarios {
             return new Outcome.Skipped(problem.describe());
         }
         if (failure != null) {
+            var fault = problem.run().fault();
+            var kind =
+                    "%s in step %s"
+                            .formatted(
+                                    failure.reason()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', ' '),
+                                    problem.run().scenario().name());
             return new Outcome.Failed(
-                    title,
-                    problem.describe(),
-                    failure.reason().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    problem.run());
+                            title,
+                            problem.describe(),
+                            fault == null ? kind : kind + " with " + fault.id(),
+                            problem.run())
+                    .withCause(kind);
         }
         // What is wrong with a sample, such as its status, usually follows from its children.
         var first =

@@ -1,5 +1,6 @@
 package dev.kaptan.exploration.run;
 
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.state.Difference;
 import dev.kaptan.exploration.state.FinalState;
@@ -244,7 +245,7 @@ public final class Explorer {
         var again = run(injection).problem(injection.goal());
         boolean repeats =
                 again != null && !Collections.disjoint(again.symptoms(), problem.symptoms());
-        if (repeats) {
+        if (repeats && run.failure() == null) { // failures are too alike to vouch for each other
             reproduced.add(problem.symptoms());
         }
         return new Verdict.Failed(problem, repeats);
@@ -333,7 +334,7 @@ public final class Explorer {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new CancellationException("the exploration was interrupted");
-            } catch (Throwable thrown) {
+            } catch (RunFailure | ApiException thrown) {
                 return run.result(step, fault, RunFailure.of(thrown), true);
             }
         }

@@ -195,7 +195,7 @@ final class OperatorSupervisor implements AutoCloseable {
             throw reason;
         }
         if (starting.isCompletedExceptionally()) {
-            throw RunFailure.of(starting.exceptionNow());
+            throw new IllegalStateException("cannot restart the operator", starting.exceptionNow());
         }
     }
 

@@ -20,7 +20,7 @@ public record Problem(RunResult run, List<Difference> differences) {
         var failure = run.failure();
         return failure == null
                 ? differences.stream().map(Difference::location).toList()
-                : List.of(failure.reason().name());
+                : List.of(run.scenario().name() + " " + failure.reason());
     }
 
     /** Returns the failure, or the first differences, missing and unexpected objects first. */

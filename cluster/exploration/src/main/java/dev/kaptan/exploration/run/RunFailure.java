@@ -37,18 +37,24 @@ public final class RunFailure extends RuntimeException {
         return reason;
     }
 
-    static RunFailure of(Throwable thrown) {
-        return switch (thrown) {
-            case RunFailure failure -> failure;
-            case ApiException rejection ->
-                    new RunFailure(
-                            Reason.REJECTED,
-                            "The API server rejected the user's request: " + rejection.getMessage(),
-                            rejection);
-            case AssertionError failure ->
-                    new RunFailure(
-                            Reason.TEST_FAILS, String.valueOf(failure.getMessage()), failure);
-            default -> new RunFailure(Reason.TEST_FAILS, "The test failed: " + thrown, thrown);
-        };
+    /** Returns the failure itself, or one for the {@link ApiException} of a user's request. */
+    static RunFailure of(RuntimeException thrown) {
+        return thrown instanceof RunFailure failure
+                ? failure
+                : new RunFailure(
+                        Reason.REJECTED,
+                        "The API server rejected the user's request: " + thrown.getMessage(),
+                        thrown);
+    }
+
+    static RunFailure ofTest(Throwable thrown) {
+        return thrown instanceof RunFailure failure
+                ? failure
+                : new RunFailure(
+                        Reason.TEST_FAILS,
+                        thrown instanceof AssertionError
+                                ? String.valueOf(thrown.getMessage())
+                                : "The test failed: " + thrown,
+                        thrown);
     }
 }

@@ -17,7 +17,7 @@ public record Scenario(@Nullable Scenario previous, String name, Action action, 
     /** What the user does in one step. */
     @FunctionalInterface
     public interface Action {
-        void perform(SupervisedRun run) throws Throwable;
+        void perform(SupervisedRun run) throws InterruptedException;
     }
 
     /** Returns a scenario whose only step starts the operator, and then performs an action. */

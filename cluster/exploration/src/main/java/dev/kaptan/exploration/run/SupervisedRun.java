@@ -90,7 +90,7 @@ public final class SupervisedRun implements AutoCloseable {
             lastActionDone.await(settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
             try {
                 Objects.requireNonNull(injection).control().action().perform(SupervisedRun.this);
-            } catch (Throwable thrown) {
+            } catch (RunFailure | ApiException thrown) {
                 interferenceFailure = RunFailure.of(thrown);
             }
         }
@@ -107,8 +107,14 @@ public final class SupervisedRun implements AutoCloseable {
     }
 
     /** Runs the user's own test. */
-    public void test() throws Throwable {
-        testbed.test(operator::requireHealthy);
+    public void test() throws InterruptedException {
+        try {
+            testbed.test(operator::requireHealthy);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Throwable thrown) {
+            throw RunFailure.ofTest(thrown);
+        }
     }
 
     public UserClient user() {
@@ -125,7 +131,7 @@ public final class SupervisedRun implements AutoCloseable {
     }
 
     /** Performs the step whose writes are listed, and may get the fault. */
-    void performLast(Scenario.Action action) throws Throwable {
+    void performLast(Scenario.Action action) throws InterruptedException {
         lastStepPosition = timeline.position();
         faults.arm();
         try {
