@@ -145,6 +145,7 @@ class CustomVersionsTest {
         cluster.merge(
                 TestCrds.PATH + "/crontabs.example.com",
                 "{\"spec\":{\"versions\":" + versions + "}}");
+        testCrds.awaitCode(V2, 404);
 
         String config = "{apiVersion: example.com/v1, kind: CronTab, metadata: {name: a}}";
         assertThat(
