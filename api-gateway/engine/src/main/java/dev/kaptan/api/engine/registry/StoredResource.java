@@ -117,13 +117,14 @@ final class StoredResource implements AutoCloseable {
 
     /**
      * Returns the state at a revision, or null if it is no longer retained. Each change of a CRD
-     * starts a new cache, so older states of custom resources come from the store.
+     * starts a new cache, so earlier states of custom resources come from the store.
      */
     @Nullable CacheSnapshot exactly(long revision) {
         CacheSnapshot state = cache().exactly(revision);
-        return state != null || versions.getFirst().strategy().customSchema() == null
-                ? state
-                : CacheSnapshot.read(storage.store(), prefix, revision, this::cached);
+        boolean custom = versions.getFirst().strategy().customSchema() != null;
+        return state == null && custom && cache().startedAfter(revision)
+                ? CacheSnapshot.read(storage.store(), prefix, revision, this::cached)
+                : state;
     }
 
     /** Returns the cached object if it is provably the latest, otherwise null. */

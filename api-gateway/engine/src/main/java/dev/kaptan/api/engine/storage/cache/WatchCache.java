@@ -63,6 +63,9 @@ public final class WatchCache implements AutoCloseable {
     /** The revision of this process's latest write, for which {@link #withOwnWrites} waits. */
     private long written;
 
+    /** The revision of the first list. */
+    private volatile long firstRevision;
+
     private boolean closed;
     private WatchEventHistory window =
             new WatchEventHistory(
@@ -220,6 +223,11 @@ public final class WatchCache implements AutoCloseable {
             feed.relist();
             throw ApiException.timeout("an encryption key was added", RETRY_AFTER_SECONDS);
         }
+    }
+
+    /** Returns whether a revision is older than the initial list. */
+    public boolean startedAfter(long oldRevision) {
+        return oldRevision < firstRevision;
     }
 
     /** Returns whether the initial list has completed. */
@@ -407,6 +415,7 @@ public final class WatchCache implements AutoCloseable {
                 window.clear();
                 window = new WatchEventHistory(fresh);
                 newestEvent = listed;
+                firstRevision = firstRevision == 0 ? listed : firstRevision;
                 advance(listed);
             } finally {
                 lock.unlock();
