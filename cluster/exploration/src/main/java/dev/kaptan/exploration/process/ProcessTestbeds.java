@@ -68,6 +68,10 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
     private final Thread shutdownHook = new Thread(cleanups::close);
     private CompletableFuture<TestCluster> next;
     private int runs;
+
+    /** Once a run has needed the controllers, they start with each cluster, ahead of its run. */
+    private volatile boolean componentsNeeded;
+
     private volatile Set<String> watches = Set.of();
 
     /**
@@ -169,6 +173,9 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         try {
             cluster.enableComponents();
             installer.install(cluster);
+            if (componentsNeeded) {
+                cluster.nodes();
+            }
             cluster.store().startRecording();
             return cluster;
         } catch (RuntimeException e) {
@@ -263,6 +270,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
 
         @Override
         public void close() {
+            componentsNeeded = cluster.hasComponents();
             clients.clear();
             background.execute(cluster::close);
         }

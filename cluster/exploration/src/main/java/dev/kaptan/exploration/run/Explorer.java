@@ -183,7 +183,9 @@ public final class Explorer {
     /** Explains the differences among the observed runs, of which a third helps to judge them. */
     private void learnVariation(Scenario scenario) {
         var reference = referenceOf(scenario);
-        add(scenario, observe(scenario), true);
+        if (reference.observed.size() < 2 || !confirmsVaryingFields(scenario)) {
+            add(scenario, observe(scenario), true);
+        }
         if (variation.learnNames(reference.first().state(), reference.observed.getLast().state())) {
             references.remove(scenario);
             observedReference(scenario);
@@ -209,6 +211,23 @@ public final class Explorer {
                 instabilities.add(new Problem(run, significant));
             }
         }
+    }
+
+    /** Adds a run that need not be observed, if it differs only in fields that vary already. */
+    private boolean confirmsVaryingFields(Scenario scenario) {
+        var reference = referenceOf(scenario);
+        var varying =
+                variation
+                        .differences(
+                                reference.first().state(), reference.observed.getLast().state())
+                        .stream()
+                        .filter(Difference.Field.class::isInstance)
+                        .map(Difference::location)
+                        .toList();
+        var goal = like(scenario).only(each -> !varying.contains(each.location()));
+        var run = run(scenario, null, goal, settings.longQuietPeriod());
+        add(scenario, run, !goal.unmetBy(run.state()).isEmpty());
+        return run.problem(goal) == null;
     }
 
     /** Returns the injection of a fault after which a scenario must end as it does without one. */

@@ -248,7 +248,8 @@ public final class SupervisedRun implements AutoCloseable {
     private boolean isSilent(Duration period) {
         return timeline.quietFor().compareTo(period) >= 0
                 && !faults.isOperatorActive(period)
-                && !operator.isBusy();
+                // A sample of the CPU time takes longer than the pause between two steps.
+                && (period.compareTo(settings.quietPeriod()) < 0 || !operator.isBusy());
     }
 
     private RunFailure neverSettles(long from) {
