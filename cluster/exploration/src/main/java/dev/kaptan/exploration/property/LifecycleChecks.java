@@ -99,7 +99,8 @@ record LifecycleChecks(Scenarios scenarios) {
         return reason != null
                 ? new Outcome.Skipped(reason)
                 : scenarios.outcome(
-                        "After %s, the state is not that of creating it so".formatted(each.edit()),
+                        "After %s, the state differs from that of a new resource"
+                                .formatted(each.edit()),
                         scenarios.check(each));
     }
 

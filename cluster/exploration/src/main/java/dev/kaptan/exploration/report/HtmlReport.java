@@ -22,7 +22,7 @@ public final class HtmlReport {
             body.append(element("h2", finding.first().property().title() + ": " + failure.title()))
                     .append(element("pre", report.details(finding.first(), failure)))
                     .append(section("Probably the same cause", finding.others()))
-                    .append("<details open><summary>Timeline</summary>")
+                    .append("<details><summary>Timeline</summary>")
                     .append(
                             TimelineRenderer.rows(
                                     timeline.subList(0, Math.min(timeline.size(), MAX_ENTRIES))))
