@@ -24,8 +24,10 @@ scenarios:
   binds only the same attributes class:
   - create pv $ns-plain
   - create pv $ns-gold: {spec: {volumeAttributesClassName: gold, capacity: {storage: 2Gi}}}
-  - create pvc named: {spec: {volumeName: $ns-gold}}
   - create pvc data: {spec: {volumeAttributesClassName: gold}}
+  a claim names a volume of another attributes class:
+  - create pv $ns: {spec: {volumeAttributesClassName: gold}}
+  - create pvc data: {spec: {volumeName: $ns}}
   a claim names its volume:
   - create pvc data: &named {spec: {volumeName: $ns}}
   - create pv $ns
