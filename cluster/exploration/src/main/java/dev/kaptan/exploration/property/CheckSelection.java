@@ -2,6 +2,7 @@ package dev.kaptan.exploration.property;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +22,8 @@ public record CheckSelection(
         properties =
                 replay == null
                         ? Set.copyOf(properties)
-                        : Set.of(Property.of(replay), Property.DETERMINISTIC, Property.PERMISSIONS);
+                        : EnumSet.of(
+                                Property.of(replay), Property.DETERMINISTIC, Property.PERMISSIONS);
         if (budget < 1 || edits < 0) {
             throw new IllegalArgumentException(
                     "the budget must be at least 1, and the number of edits at least 0");
