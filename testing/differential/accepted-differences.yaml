@@ -2,7 +2,7 @@
 #
 #   area:       a heading of that page
 #   difference: what a user sees, in one or two sentences
-#   reason:     version skew with its KEP, or why Kaptan does not follow. That its answer is better is no reason.
+#   reason:     version skew with its KEP, or why Kaptan does not follow. That its response is better is no reason.
 #   cases:      a regular expression that is found in the name of each affected case
 #   values:     a regular expression that is found in "PATH: upstream VALUE, Kaptan VALUE"
 - area: Scheduler and controllers
@@ -87,7 +87,7 @@
   values: '^code: upstream 422 .*, Kaptan 422 '
 - area: API requests
   difference: The status of a ResourceClaim can be requested as a Table, and the rows of an IPAddress Table have one cell for each column.
-  reason: Upstream returns 406 for the former and one cell too many for the latter. kubectl prints a table with either answer.
+  reason: Upstream returns 406 for the former and one cell too many for the latter. kubectl prints a table with either response.
   cases: ^generated (ResourceClaim|IPAddress)/\w+ table
   values: '^code: upstream 406|^object\.rows\[0\]\.cells\[2\]: .*Kaptan <absent>'
 - area: API requests
