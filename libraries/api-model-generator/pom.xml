@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-api-model-generator</artifactId>
   <name>Kaptan :: api-model-generator</name>
-  <description>Build-time: reads schemas from the published Kubernetes model and compiles them with our declarations into an index</description>
+  <description>Build-time: reads schemas from the published Kubernetes model and compiles them with our declarations into an index; generates accessors for the client's model</description>
 
   <dependencies>
     <dependency>

@@ -27,6 +27,19 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-plugin-api</artifactId>
     </dependency>
+    <!-- Build-time only. The generator of accessors needs none of its dependencies. -->
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-model-generator</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
@@ -76,6 +89,34 @@
 
   <build>
     <plugins>
+      <!-- Forked: Maven may run on an older JVM than the generator needs. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>generate-model-accessors</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${jdk.bin}java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.kaptan.api.model.generator.ModelAccessorGenerator</argument>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${project.build.directory}/generated-sources/accessors</argument>
+              </arguments>
+              <sourceRoot>${project.build.directory}/generated-sources/accessors</sourceRoot>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,10 +1,11 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.client.connect.ClientConfigReader;
+import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.api.UiLoginLinkFactory;
 
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -58,7 +59,10 @@ public final class AwaitCommand implements Callable<Integer> {
                 Thread.sleep(POLL_INTERVAL);
             }
             if (login) {
-                printLogin(client, Config.fromKubeconfig(kubeconfig.toFile()).getMasterUrl());
+                printLogin(
+                        client,
+                        ClientConfigReader.read(new Credentials.Kubeconfig(kubeconfig, null))
+                                .getMasterUrl());
             }
         }
         return 0;

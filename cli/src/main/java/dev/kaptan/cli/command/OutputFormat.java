@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import dev.kaptan.client.json.ModelSerialization;
 
 import java.util.Locale;
 
@@ -10,7 +10,7 @@ enum OutputFormat {
     JSON;
 
     String render(Object report, String table) {
-        return this == TABLE ? table : new KubernetesSerialization().asJson(report);
+        return this == TABLE ? table : ModelSerialization.SHARED.asJson(report);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.client.connect.NameValidatingClient;
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ComponentKeyDistributor;
@@ -81,7 +82,11 @@ public final class PkiCommand implements Callable<Integer> {
         if (keys == null) {
             throw new IllegalArgumentException("--secrets requires --keys");
         }
-        try (var client = NameValidatingClient.of(new KubernetesClientBuilder().build())) {
+        try (var client =
+                NameValidatingClient.of(
+                        new KubernetesClientBuilder()
+                                .withKubernetesSerialization(ModelSerialization.SHARED)
+                                .build())) {
             var stored = new PkiSecretStore(client, secrets);
             stored.restore(out);
             generate(subjects);

@@ -2,6 +2,7 @@ package dev.kaptan.controller.aggregation;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -10,7 +11,6 @@ import dev.kaptan.plugin.controller.ReconcileResult;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.util.Map;
 
@@ -59,7 +59,7 @@ public final class ClusterRoleAggregationController implements ControlLoop {
         var rules = role == null ? null : AggregatedRulesCalculator.of(role, roles.store().list());
         if (role != null && rules != null) {
             var patch =
-                    Serialization.asJson(
+                    ModelSerialization.SHARED.asJson(
                             Map.of(
                                     "apiVersion",
                                     role.getApiVersion(),

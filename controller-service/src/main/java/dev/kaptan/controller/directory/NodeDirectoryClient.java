@@ -1,8 +1,7 @@
 package dev.kaptan.controller.directory;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.controller.dynamic.DynamicClient;
-
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +107,6 @@ public final class NodeDirectoryClient {
         var path =
                 "/api/v1/nodes/%s/proxy/%s/%s%s"
                         .formatted(directory.node(), kind, directory.name(), query);
-        return Serialization.unmarshal(client.exchange(method, path, "{}"), Map.class);
+        return ModelSerialization.SHARED.unmarshal(client.exchange(method, path, "{}"), Map.class);
     }
 }

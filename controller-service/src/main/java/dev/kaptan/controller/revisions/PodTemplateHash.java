@@ -1,5 +1,7 @@
 package dev.kaptan.controller.revisions;
 
+import dev.kaptan.client.json.ModelCodecs;
+
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 
@@ -25,7 +27,7 @@ public final class PodTemplateHash {
     private static final int MAX_NAME_LENGTH = 253;
 
     private static final JsonMapper CANONICAL =
-            JsonMapper.builder()
+            ModelCodecs.addTo(JsonMapper.builder())
                     .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .build();

@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.api;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.config.ExtenderSettings.Tls;
 import dev.kaptan.scheduler.framework.Extender.ExtenderException;
@@ -9,7 +10,6 @@ import dev.kaptan.service.httpclient.ReconnectingHttpClient;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ public final class ExtenderClient {
      */
     ExtenderResponse send(String verb, Map<String, Object> args) {
         var url = settings.urlPrefix() + "/" + verb;
-        var body = Serialization.asJson(args);
+        var body = ModelSerialization.SHARED.asJson(args);
         var request =
                 HttpRequest.newBuilder(URI.create(url))
                         .header("Content-Type", "application/json")
@@ -87,7 +87,7 @@ public final class ExtenderClient {
         }
         var text = new String(response.body(), StandardCharsets.UTF_8);
         try {
-            return new ExtenderResponse(Serialization.unmarshal(text, Object.class));
+            return new ExtenderResponse(ModelSerialization.SHARED.unmarshal(text, Object.class));
         } catch (RuntimeException noJson) {
             var failure =
                     new ExtenderException("the extender at %s did not return JSON".formatted(url));

@@ -1,7 +1,8 @@
 package dev.kaptan.scheduler.config;
 
+import dev.kaptan.client.json.ModelSerialization;
+
 import io.fabric8.kubernetes.api.model.NodeAffinity;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 
@@ -164,7 +165,8 @@ public record PluginArgs(
                 return null;
             }
             try {
-                return Serialization.unmarshal(Serialization.asJson(added), NodeAffinity.class);
+                return ModelSerialization.SHARED.unmarshal(
+                        ModelSerialization.SHARED.asJson(added), NodeAffinity.class);
             } catch (RuntimeException e) {
                 configErrors.invalid(
                         fields.pathOf("addedAffinity"), added, String.valueOf(e.getMessage()));

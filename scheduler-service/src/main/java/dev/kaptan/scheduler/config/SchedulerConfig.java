@@ -1,9 +1,8 @@
 package dev.kaptan.scheduler.config;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.scheduler.SchedulerPlugin;
-
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +102,7 @@ public record SchedulerConfig(
             // Prepend a document marker, or Fabric8 would parse YAML that starts with a brace as
             // JSON.
             boolean braced = text.stripLeading().startsWith("{");
-            file = Serialization.unmarshal(braced ? "---\n" + text : text, Map.class);
+            file = ModelSerialization.SHARED.unmarshal(braced ? "---\n" + text : text, Map.class);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("not a YAML object: " + e.getMessage(), e);
         }

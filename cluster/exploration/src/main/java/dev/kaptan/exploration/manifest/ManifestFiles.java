@@ -3,10 +3,9 @@ package dev.kaptan.exploration.manifest;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
-
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,7 +56,9 @@ final class ManifestFiles {
                 found.add(
                         new Manifest(
                                 path,
-                                (ObjectNode) Json.parse(Serialization.asJson(each.object()))));
+                                (ObjectNode)
+                                        Json.parse(
+                                                ModelSerialization.SHARED.asJson(each.object()))));
             }
             return;
         }

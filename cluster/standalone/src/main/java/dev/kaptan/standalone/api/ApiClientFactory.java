@@ -3,6 +3,7 @@ package dev.kaptan.standalone.api;
 import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.NameValidatingClient;
+import dev.kaptan.client.json.ModelSerialization;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -37,6 +38,10 @@ public final class ApiClientFactory {
         // Allow for a slow TLS handshake. A stopped server still fails immediately.
         config.setConnectionTimeout(20_000);
         config.setRequestTimeout(20_000);
-        return NameValidatingClient.of(new KubernetesClientBuilder().withConfig(config).build());
+        return NameValidatingClient.of(
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withKubernetesSerialization(ModelSerialization.SHARED)
+                        .build());
     }
 }

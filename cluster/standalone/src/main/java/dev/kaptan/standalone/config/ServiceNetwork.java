@@ -1,11 +1,11 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public record ServiceNetwork(Ipv4Cidr services) {
         }
         try {
             var text = new String(kubernetes, StandardCharsets.UTF_8);
-            var service = new KubernetesSerialization().unmarshal(text, Service.class);
+            var service = ModelSerialization.SHARED.unmarshal(text, Service.class);
             return from(Ipv4Address.parse(service.getSpec().getClusterIP()).plus(-1));
         } catch (KubernetesClientException | IllegalArgumentException e) {
             return null; // the IP belongs to a smaller network than ours

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
@@ -8,7 +9,6 @@ import dev.kaptan.service.tls.TlsContexts;
 
 import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import java.io.IOException;
 import java.net.URI;
@@ -71,7 +71,7 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
     }
 
     private static String authority(String kubeconfig) {
-        var config = new KubernetesSerialization().unmarshal(kubeconfig, Config.class);
+        var config = ModelSerialization.SHARED.unmarshal(kubeconfig, Config.class);
         var cluster = config.getClusters().getFirst().getCluster();
         return new String(
                 Base64.getDecoder().decode(cluster.getCertificateAuthorityData()),
@@ -88,10 +88,8 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
                                 .formatted(server, response.statusCode(), TOKEN_CREATE_HINT));
             }
             var info =
-                    new KubernetesSerialization()
-                            .unmarshal(
-                                    new String(response.body(), StandardCharsets.UTF_8),
-                                    ConfigMap.class);
+                    ModelSerialization.SHARED.unmarshal(
+                            new String(response.body(), StandardCharsets.UTF_8), ConfigMap.class);
             return Objects.requireNonNullElse(info.getData(), Map.of());
         } catch (IOException e) {
             throw new JoinException(

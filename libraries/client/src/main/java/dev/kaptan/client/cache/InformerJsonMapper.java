@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 
+import dev.kaptan.client.json.ModelCodecs;
+
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 
 import tools.jackson.databind.DeserializationFeature;
@@ -25,15 +27,15 @@ final class InformerJsonMapper {
      * Skips managedFields: they make up a third of an object and no controller reads them. The
      * server preserves them on update.
      */
-    @JsonIgnoreProperties("managedFields")
-    private interface WithoutManagedFields {}
+    private static final JsonIgnoreProperties.Value MANAGED_FIELDS =
+            JsonIgnoreProperties.Value.forIgnoredProperties("managedFields");
 
     static final JsonMapper MAPPER =
-            JsonMapper.builder()
+            ModelCodecs.addTo(JsonMapper.builder())
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
+                    .withConfigOverride(ObjectMeta.class, type -> type.setIgnorals(MANAGED_FIELDS))
                     .changeDefaultNullHandling(nulls -> NULLS)
                     .build();
 

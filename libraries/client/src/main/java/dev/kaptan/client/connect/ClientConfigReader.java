@@ -1,10 +1,15 @@
 package dev.kaptan.client.connect;
 
+import dev.kaptan.client.json.ModelSerialization;
+
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,15 +37,42 @@ public final class ClientConfigReader {
     private static Config kubeconfig(Path file, @Nullable String master) {
         requireReadable("kubeconfig", file);
         try {
-            var config = Config.fromKubeconfig(file.toFile());
+            var config = parse(file);
             if (master != null) {
                 config.setMasterUrl(master.replaceFirst("/?$", "/"));
             }
             return config;
-        } catch (RuntimeException malformed) {
+        } catch (IOException | RuntimeException malformed) {
             throw new UnusableCredentialsException(
                     "kubeconfig " + file + " does not parse: " + malformed.getMessage(), malformed);
         }
+    }
+
+    /**
+     * Does what {@link Config#fromKubeconfig(File)} does, without instantiating every model class.
+     */
+    private static Config parse(Path path) throws IOException {
+        var kubeconfig =
+                ModelSerialization.SHARED.unmarshal(
+                        new ByteArrayInputStream(Files.readAllBytes(path)),
+                        io.fabric8.kubernetes.api.model.Config.class);
+        // fabric8 resolves relative paths against these files, and reads new tokens from them.
+        File file = path.toFile();
+        kubeconfig
+                .getContexts()
+                .forEach(each ->
+                        each.setAdditionalProperty("KUBERNETES_CONFIG_CONTEXT_FILE_KEY", file));
+        kubeconfig
+                .getClusters()
+                .forEach(each ->
+                        each.setAdditionalProperty("KUBERNETES_CONFIG_CLUSTER_FILE_KEY", file));
+        kubeconfig
+                .getUsers()
+                .forEach(each ->
+                        each.setAdditionalProperty("KUBERNETES_CONFIG_AUTH_INFO_FILE_KEY", file));
+        var config = Config.empty();
+        KubeConfigUtils.merge(config, null, kubeconfig);
+        return config;
     }
 
     private static Config explicit(Credentials.Explicit explicit) {

@@ -1,5 +1,6 @@
 package dev.kaptan.client.connect;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.inprocess.InProcessServer;
 
 import io.fabric8.kubernetes.client.Config;
@@ -10,7 +11,6 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
 import io.fabric8.kubernetes.client.http.TlsVersion;
 import io.fabric8.kubernetes.client.utils.ImpersonatorInterceptor;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 
 import org.jspecify.annotations.Nullable;
@@ -29,11 +29,6 @@ public final class KubernetesClientFactory {
     private static final Interceptor WATCHES = new AsciiWatchInterceptor();
     private static final ResponseLimitInterceptor LIMITS =
             ResponseLimitInterceptor.forHeap(REQUEST_TIMEOUT);
-
-    /**
-     * Shared by all clients, because building its deserializers takes longer than most requests.
-     */
-    private static final KubernetesSerialization SHARED = new NullTolerantSerialization();
 
     private KubernetesClientFactory() {}
 
@@ -97,7 +92,7 @@ public final class KubernetesClientFactory {
                                         .addOrReplaceInterceptor(
                                                 AsciiWatchInterceptor.NAME, WATCHES)
                                         .addOrReplaceInterceptor(REQUESTS, requests))
-                        .withKubernetesSerialization(SHARED)
+                        .withKubernetesSerialization(ModelSerialization.SHARED)
                         .build());
     }
 
@@ -117,7 +112,7 @@ public final class KubernetesClientFactory {
                                 new InProcessHttpClient.Factory(server, Duration.ZERO, List.of()))
                         .withHttpClientBuilderConsumer(http ->
                                 http.addOrReplaceInterceptor(AsciiWatchInterceptor.NAME, WATCHES))
-                        .withKubernetesSerialization(SHARED)
+                        .withKubernetesSerialization(ModelSerialization.SHARED)
                         .build());
     }
 

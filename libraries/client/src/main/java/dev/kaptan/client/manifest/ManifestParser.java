@@ -1,7 +1,8 @@
 package dev.kaptan.client.manifest;
 
+import dev.kaptan.client.json.ModelSerialization;
+
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
@@ -90,8 +91,8 @@ public final class ManifestParser {
 
     private GenericKubernetesResource read(MappingNode node, Object value) {
         try {
-            return Serialization.unmarshal(
-                    Serialization.asJson(value), GenericKubernetesResource.class);
+            return ModelSerialization.SHARED.unmarshal(
+                    ModelSerialization.SHARED.asJson(value), GenericKubernetesResource.class);
         } catch (RuntimeException unreadable) {
             throw invalidField(node, unreadableField(unreadable), "has the wrong type", unreadable);
         }

@@ -1,8 +1,7 @@
 package dev.kaptan.agent.cdi;
 
 import dev.kaptan.agent.reference.PodConfigException;
-
-import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.kaptan.client.json.ModelSerialization;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,7 +100,8 @@ public final class CdiSpecReader {
     private static JsonNode read(Path file) {
         try {
             return JsonMapper.shared()
-                    .valueToTree(Serialization.unmarshal(Files.readString(file), Map.class));
+                    .valueToTree(
+                            ModelSerialization.SHARED.unmarshal(Files.readString(file), Map.class));
         } catch (IOException | RuntimeException damaged) {
             LOG.warn("{} is no CDI specification: {}", file, String.valueOf(damaged.getCause()));
             return MissingNode.getInstance();

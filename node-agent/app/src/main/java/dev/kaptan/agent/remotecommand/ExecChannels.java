@@ -1,9 +1,9 @@
 package dev.kaptan.agent.remotecommand;
 
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.runtime.ExecResult;
 
 import io.fabric8.kubernetes.api.model.StatusBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -108,7 +108,8 @@ public final class ExecChannels {
     private void status(StatusBuilder status) throws IOException {
         var text =
                 sendsStatus
-                        ? Serialization.asJson(status.withNewMetadata().endMetadata().build())
+                        ? ModelSerialization.SHARED.asJson(
+                                status.withNewMetadata().endMetadata().build())
                         : Objects.requireNonNullElse(status.getMessage(), "");
         if (!text.isEmpty()) {
             var bytes = text.getBytes(StandardCharsets.UTF_8);

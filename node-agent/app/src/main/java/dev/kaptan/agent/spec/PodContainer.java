@@ -1,12 +1,13 @@
 package dev.kaptan.agent.spec;
 
+import dev.kaptan.client.json.ModelSerialization;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerRestartRule;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 
@@ -180,7 +181,8 @@ public record PodContainer(
 
     /** Converts an EphemeralContainer to a Container, which has the same fields. */
     private static Container asContainer(EphemeralContainer spec) {
-        return Serialization.unmarshal(Serialization.asJson(spec), Container.class);
+        return ModelSerialization.SHARED.unmarshal(
+                ModelSerialization.SHARED.asJson(spec), Container.class);
     }
 
     /**

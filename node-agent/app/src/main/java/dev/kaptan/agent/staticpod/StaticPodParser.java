@@ -1,6 +1,7 @@
 package dev.kaptan.agent.staticpod;
 
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -10,7 +11,6 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -70,7 +70,7 @@ final class StaticPodParser {
     private static Pod parse(String text) {
         Object object;
         try {
-            object = Serialization.unmarshal(text);
+            object = ModelSerialization.SHARED.unmarshal(text);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(RootCause.message(e), e);
         }

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.client.json.ModelSerialization;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class ResizeEventMessage {
         if (error != null) {
             summary.put("error", error);
         }
-        return "Pod resize %s: %s".formatted(what, Serialization.asJson(summary));
+        return "Pod resize %s: %s".formatted(what, ModelSerialization.SHARED.asJson(summary));
     }
 
     private static List<Map<String, Object>> sizes(List<PodContainer> containers) {

@@ -2,10 +2,10 @@ package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.client.json.ModelSerialization;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodListBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -42,6 +42,6 @@ final class PodsEndpoint {
     }
 
     private static String list(List<Pod> items) {
-        return Serialization.asJson(new PodListBuilder().withItems(items).build());
+        return ModelSerialization.SHARED.asJson(new PodListBuilder().withItems(items).build());
     }
 }
