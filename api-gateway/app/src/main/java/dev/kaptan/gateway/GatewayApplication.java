@@ -1,17 +1,23 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
+import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
 import dev.kaptan.service.boot.AddedAutoConfigurations;
+import dev.kaptan.service.boot.ServiceLifecycle;
 import dev.kaptan.service.boot.UnknownPropertyCheck;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
+import dev.kaptan.service.trace.TracingProperty;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
-import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
@@ -20,66 +26,64 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.security.authentication.AuthenticationProvider;
 
 import java.util.Map;
-import java.util.function.Function;
 
 /**
- * The API gateway application: an HTTPS API server configured by {@code --kaptan.gateway.*}
- * properties.
+ * Runs a {@link Gateway} as a Spring Boot service, configured by {@code --kaptan.gateway.*}
+ * properties and extended by beans.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration(PropertyPlaceholderAutoConfiguration.class)
-@Import({
-    MetricsConfiguration.class,
-    ConfigFilesConfiguration.class,
-    EngineConfiguration.class,
-    SecurityConfiguration.class,
-    WebConfiguration.class,
-    TracingConfiguration.class
-})
+@EnableConfigurationProperties(GatewayProperties.class)
+@Import(UnknownPropertyCheck.class)
 public class GatewayApplication {
 
-    /** Binds the properties, unless a cluster has passed them. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnMissingBean(GatewayProperties.class)
-    @EnableConfigurationProperties(GatewayProperties.class)
-    @Import(UnknownPropertyCheck.class)
-    static class PropertiesConfiguration {}
+    @Bean
+    PrometheusMeterRegistry meters() {
+        return new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    KeyValueStore store(GatewayProperties properties, MeterRegistry meters) {
+        return Gateway.etcdStore(properties, meters);
+    }
+
+    @Bean
+    Gateway gateway(
+            GatewayProperties properties,
+            PrometheusMeterRegistry meters,
+            KeyValueStore store,
+            ObjectProvider<Plugin> plugins,
+            ObjectProvider<AuthenticationProvider> providers,
+            ObjectProvider<InProcessGateway> local,
+            ObjectProvider<Gateway.EngineFactory> engine,
+            Environment environment) {
+        return Gateway.of(
+                new GatewayContext(
+                        properties,
+                        meters,
+                        store,
+                        Plugins.of(plugins.orderedStream().toList()),
+                        providers.orderedStream().toList(),
+                        local.getIfAvailable(InProcessGateway::new),
+                        TracingProperty.endpoint(environment::getProperty)),
+                engine.getIfAvailable(() -> ApiServer::start));
+    }
+
+    @Bean
+    ServiceLifecycle httpsServer(Gateway gateway) {
+        return new ServiceLifecycle(gateway.server()::start, gateway.server()::stop);
+    }
 
     /** Starts the gateway in this JVM. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... args) {
         return AddedAutoConfigurations.addTo(application()).run(args);
-    }
-
-    /**
-     * Starts the gateway of a single-process cluster.
-     *
-     * @param local serves the clients in this process from now on
-     * @param store creates the store in place of the etcd client; null to use that client
-     */
-    public static ConfigurableApplicationContext start(
-            GatewayProperties properties,
-            Plugins plugins,
-            InProcessGateway local,
-            @Nullable Function<MeterRegistry, KeyValueStore> store) {
-        var application = application();
-        application.addInitializers((GenericApplicationContext beans) -> {
-            beans.getBeanFactory().registerSingleton("properties", properties);
-            plugins.all()
-                    .forEach(each ->
-                            beans.getBeanFactory()
-                                    .registerSingleton("plugin:" + each.name(), each));
-            beans.registerBean(InProcessGateway.class, () -> local);
-            if (store != null) {
-                beans.registerBean(
-                        KeyValueStore.class, () -> store.apply(beans.getBean(MeterRegistry.class)));
-            }
-        });
-        return application.run();
     }
 
     static SpringApplication application() {

@@ -10,7 +10,6 @@ import dev.kaptan.service.http.SecondaryAddressListener;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 
 import java.io.UncheckedIOException;
 import java.util.Locale;
@@ -18,10 +17,8 @@ import java.util.Objects;
 
 import javax.net.ssl.SSLContext;
 
-/**
- * Opens the gateway's port when the application has started, and drains it before the beans close.
- */
-final class HttpsServer implements SmartLifecycle {
+/** Opens the gateway's port, and drains it on shutdown. */
+final class HttpsServer {
 
     private static final Logger log = LoggerFactory.getLogger(HttpsServer.class);
 
@@ -43,8 +40,7 @@ final class HttpsServer implements SmartLifecycle {
     }
 
     /** Also starts the engine, which needs to know the port. */
-    @Override
-    public void start() {
+    void start() {
         var bound = bind(properties.listen());
         listener = bound;
         var bridge = properties.bridgeAddress();
@@ -76,17 +72,11 @@ final class HttpsServer implements SmartLifecycle {
         return Objects.requireNonNull(listener, "the server is not running");
     }
 
-    @Override
-    public boolean isRunning() {
-        return listener != null;
-    }
-
     /**
      * Fails {@code /readyz}, and closes the port when the clients have left. An interrupt ends the
      * wait but is not propagated, because Jetty would then leave its connections open.
      */
-    @Override
-    public void stop() {
+    void stop() {
         var open = listener();
         engine.announceShutdown();
         try {

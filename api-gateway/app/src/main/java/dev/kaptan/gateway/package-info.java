@@ -1,6 +1,6 @@
 /**
- * The Spring Boot application of the API server: configuration and wiring. It contains no logic
- * about API objects.
+ * The configuration and wiring of the API server, and its Spring Boot application. It contains no
+ * logic about API objects.
  */
 @NullMarked
 package dev.kaptan.gateway;

@@ -111,15 +111,15 @@ public final class TestGateway implements AutoCloseable {
         application.addInitializers(created -> {
             var beans = (GenericApplicationContext) created;
             store.accept(beans);
-            beans.registerBean(EngineConfiguration.EngineFactory.class, () -> engine::apply);
+            beans.registerBean(Gateway.EngineFactory.class, () -> engine::apply);
         });
         context = application.run(args.toArray(String[]::new));
-        port = context.getBean(HttpsServer.class).listener().port();
+        port = bean(Gateway.class).server().listener().port();
         var anonymous = TestPki.in(Files.createDirectory(folder.resolve("stranger")), "other-ca");
         var unused = anonymous.client("CN=nobody");
         untrustedTls =
                 PemFiles.clientContext(unused.certificate(), unused.key(), pki.authorityFile());
-        awaitEngine(context.getBean(dev.kaptan.gateway.engine.EngineStarter.class));
+        awaitEngine(bean(Gateway.class).engine());
     }
 
     private static void awaitEngine(dev.kaptan.gateway.engine.EngineStarter engine) {
@@ -145,7 +145,7 @@ public final class TestGateway implements AutoCloseable {
     }
 
     private AbstractConnector connector() {
-        return bean(HttpsServer.class).listener().connector();
+        return bean(Gateway.class).server().listener().connector();
     }
 
     /**

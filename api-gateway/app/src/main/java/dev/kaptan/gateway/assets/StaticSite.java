@@ -11,6 +11,7 @@ import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Serves the static files of a web UI below one path. They need no authorization, because the UI
@@ -19,7 +20,7 @@ import java.util.function.Function;
 public final class StaticSite {
 
     private final String path;
-    private final String contentSecurityPolicy;
+    private final Supplier<String> contentSecurityPolicy;
     private final Function<String, @Nullable String> resources;
     private final Map<String, SoftReference<StaticFile>> cache = new ConcurrentHashMap<>();
 
@@ -32,7 +33,7 @@ public final class StaticSite {
      */
     public StaticSite(
             String path,
-            String contentSecurityPolicy,
+            Supplier<String> contentSecurityPolicy,
             Function<String, @Nullable String> resources) {
         this.path = path;
         this.contentSecurityPolicy = contentSecurityPolicy;
@@ -81,7 +82,7 @@ public final class StaticSite {
     }
 
     private void write(StaticFile file, Exchange exchange, boolean head) throws IOException {
-        exchange.setHeader("Content-Security-Policy", contentSecurityPolicy);
+        exchange.setHeader("Content-Security-Policy", contentSecurityPolicy.get());
         exchange.setHeader("Cross-Origin-Opener-Policy", "same-origin");
         exchange.setHeader("X-Content-Type-Options", "nosniff");
         exchange.setHeader("Referrer-Policy", "no-referrer");

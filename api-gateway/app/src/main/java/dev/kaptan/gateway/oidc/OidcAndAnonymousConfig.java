@@ -35,11 +35,10 @@ public record OidcAndAnonymousConfig(
     /**
      * Creates the configuration from the legacy {@code --oidc-*} settings.
      *
-     * @param provider the OIDC provider, or null if there is none
      * @throws IllegalArgumentException naming the invalid setting
      */
-    public static OidcAndAnonymousConfig of(@Nullable OidcSettings provider, Clock clock) {
-        List<OidcIssuer> issuers = provider == null ? List.of() : List.of(provider.issuer());
-        return new OidcAndAnonymousConfig(OidcAuthenticator.of(issuers, null, clock), null);
+    public static OidcAndAnonymousConfig of(OidcSettings provider, Clock clock) {
+        return new OidcAndAnonymousConfig(
+                OidcAuthenticator.of(List.of(provider.issuer()), null, clock), null);
     }
 }

@@ -31,7 +31,7 @@ public final class SwaggerUiFilter implements RequestFilter {
     private static final String RESOURCE_ROOT = "/dev/kaptan/gateway/swagger/";
 
     private final StaticSite site =
-            new StaticSite(PATH, CONTENT_SECURITY_POLICY, SwaggerUiFilter::resource);
+            new StaticSite(PATH, () -> CONTENT_SECURITY_POLICY, SwaggerUiFilter::resource);
 
     private static @Nullable String resource(String name) {
         return switch (name) {

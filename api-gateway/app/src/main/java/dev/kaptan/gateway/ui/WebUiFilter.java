@@ -9,6 +9,7 @@ import dev.kaptan.gateway.assets.StaticSite;
 import dev.kaptan.gateway.assets.WebJars;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -36,7 +37,9 @@ public final class WebUiFilter implements RequestFilter {
     private final StaticSite site =
             new StaticSite(
                     PATH,
-                    WebUiContentSecurityPolicy.of(RESOURCE_ROOT + "page.html"),
+                    SingletonSupplier.of(() ->
+                            WebUiContentSecurityPolicy.of(RESOURCE_ROOT + "page.html"))
+                            ::obtain,
                     WebUiFilter::resource);
 
     public WebUiFilter(WebUiSessions sessions) {

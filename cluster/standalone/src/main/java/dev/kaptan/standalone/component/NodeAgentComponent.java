@@ -4,7 +4,7 @@ import dev.kaptan.agent.boot.AgentContext;
 import dev.kaptan.agent.boot.NodeAgent;
 import dev.kaptan.agent.boot.network.SharedHostNetwork;
 import dev.kaptan.client.boot.LocalApiServer;
-import dev.kaptan.client.trace.TracingConfiguration;
+import dev.kaptan.client.trace.PodTracers;
 import dev.kaptan.cluster.component.Component;
 import dev.kaptan.cluster.component.ComponentClients;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
@@ -64,8 +64,7 @@ final class NodeAgentComponent implements Component {
                         connection.events(),
                         metrics.meters(),
                         metrics.meters().getPrometheusRegistry(),
-                        TracingConfiguration.tracer(
-                                shared.settings().environment(), "kaptan-agent", stop),
+                        PodTracers.of(shared.settings().environment(), "kaptan-agent", stop),
                         shared.runtime(),
                         new LocalApiServer(shared.gateway(), connection.caches()),
                         shared.host());

@@ -8,7 +8,7 @@ import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.RestClientMetrics;
 import dev.kaptan.client.trace.PodTracer;
-import dev.kaptan.client.trace.TracingConfiguration;
+import dev.kaptan.client.trace.PodTracers;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.component.Backend;
@@ -20,7 +20,8 @@ import dev.kaptan.cluster.component.ServiceSetup;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.component.Telemetry;
 import dev.kaptan.controller.ControllerSettings;
-import dev.kaptan.gateway.GatewayApplication;
+import dev.kaptan.gateway.Gateway;
+import dev.kaptan.gateway.GatewayContext;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.plugin.Plugins;
@@ -28,6 +29,7 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.MonotonicClock;
+import dev.kaptan.service.trace.TracingProperty;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.engine.NodeEngine;
@@ -39,6 +41,8 @@ import dev.kaptan.state.node.StateNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -124,12 +128,24 @@ public final class StandaloneCluster implements Backend {
 
         @Override
         public Status start(Cleanups stop) {
-            stop.add(
-                    GatewayApplication.start(
-                            settings.gateway(),
+            stop.add(gateway);
+            var properties = settings.gateway();
+            var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+            stop.add(meters::close);
+            var local = store == null ? null : store.localStore();
+            Gateway.start(
+                    new GatewayContext(
+                            properties,
+                            meters,
+                            stop.own(
+                                    local == null
+                                            ? Gateway.etcdStore(properties, meters)
+                                            : local.apply(meters)),
                             plugins,
+                            List.of(),
                             gateway,
-                            store == null ? null : store.localStore()));
+                            TracingProperty.endpoint(settings.environment()::getProperty)),
+                    stop);
             return Status.READY;
         }
     }
@@ -214,7 +230,7 @@ public final class StandaloneCluster implements Backend {
 
         @Override
         public PodTracer tracer(Cleanups stop) {
-            return TracingConfiguration.tracer(settings.environment(), "kaptan-" + component, stop);
+            return PodTracers.of(settings.environment(), "kaptan-" + component, stop);
         }
 
         @Override

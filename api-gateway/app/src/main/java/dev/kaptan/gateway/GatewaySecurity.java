@@ -2,8 +2,10 @@ package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
+import dev.kaptan.api.engine.server.Auditor;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
+import dev.kaptan.gateway.audit.PolicyAuditor;
 import dev.kaptan.gateway.authorization.AuthorizationConfigFile;
 import dev.kaptan.gateway.authorization.ReloadingAuthorizerChainFactory;
 import dev.kaptan.gateway.kms.KmsPluginPool;
@@ -19,13 +21,11 @@ import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookTokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.spring.AuthenticationProviderAdapter;
+import dev.kaptan.service.Cleanups;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.security.authentication.AuthenticationProvider;
 
 import java.nio.file.Path;
@@ -37,21 +37,31 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Spring configuration for the TLS, authentication, authorization and encryption files. Most of
- * them are reloaded without a restart.
+ * Reads the TLS, authentication, authorization, encryption and audit files. Most of them are
+ * reloaded without a restart.
  */
-@Configuration(proxyBeanMethods = false)
-class ConfigFilesConfiguration {
+final class GatewaySecurity {
 
-    @Bean
-    ConfigFileWatcher files() {
-        return new ConfigFileWatcher();
+    private final GatewayProperties properties;
+    private final MeterRegistry meters;
+    private final ConfigFileWatcher files;
+    private final WebUiSessions sessions;
+    private final Cleanups stop;
+
+    GatewaySecurity(
+            GatewayProperties properties,
+            MeterRegistry meters,
+            WebUiSessions sessions,
+            Cleanups stop) {
+        this.properties = properties;
+        this.meters = meters;
+        this.files = stop.own(new ConfigFileWatcher());
+        this.sessions = sessions;
+        this.stop = stop;
     }
 
     /** Loads the TLS files, and revokes all web UI sessions when the client CAs change. */
-    @Bean
-    ServerTlsMaterial serverTls(
-            GatewayProperties properties, ConfigFileWatcher files, WebUiSessions sessions) {
+    ServerTlsMaterial serverTls() {
         return ServerTlsMaterial.of(
                 properties.tls(),
                 files,
@@ -63,36 +73,32 @@ class ConfigFilesConfiguration {
     }
 
     /** Creates all token authenticators except the one for ServiceAccount tokens. */
-    @Bean
-    AuthenticatorConfig tokens(
-            GatewayProperties properties,
-            WebUiSessions sessions,
-            ConfigFileWatcher files,
-            ObjectProvider<AuthenticationProvider> providers,
-            MeterRegistry meters) {
-        var all = new ArrayList<TokenAuthenticator>();
-        all.add(sessions::authenticate);
+    AuthenticatorConfig tokens(List<AuthenticationProvider> providers) {
+        var local = new ArrayList<TokenAuthenticator>();
+        local.add(sessions::authenticate);
         var file = properties.tokenFile();
         if (file != null) {
-            all.add(StaticTokenAuthenticator.read(file));
+            local.add(StaticTokenAuthenticator.read(file));
         }
-        Supplier<OidcAndAnonymousConfig> rules = authenticationRules(properties, files, meters);
-        all.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
+        var rules = authenticationRules();
+        if (rules != null) {
+            local.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
+        }
         var remote = new ArrayList<TokenAuthenticator>();
-        var beans = AuthenticationProviderAdapter.of(providers.orderedStream().toList());
-        if (beans != null) {
-            remote.add(TokenAuthenticators.guarded(beans.name(), beans));
+        var added = AuthenticationProviderAdapter.of(providers);
+        if (added != null) {
+            remote.add(TokenAuthenticators.guarded(added.name(), added));
         }
-        remote.addAll(tokenWebhooks(properties, files));
-        return new AuthenticatorConfig(all, remote, () -> anonymous(properties, rules.get()));
+        remote.addAll(tokenWebhooks());
+        return new AuthenticatorConfig(
+                local, remote, () -> anonymous(rules == null ? null : rules.get().anonymous()));
     }
 
     /**
      * Returns the token webhook's authenticator, which is rebuilt with an empty cache when its
      * kubeconfig changes.
      */
-    private static List<TokenAuthenticator> tokenWebhooks(
-            GatewayProperties properties, ConfigFileWatcher files) {
+    private List<TokenAuthenticator> tokenWebhooks() {
         var webhook = properties.authenticationTokenWebhook();
         if (webhook == null) {
             return List.of();
@@ -109,24 +115,25 @@ class ConfigFilesConfiguration {
         return List.of((token, audiences) -> tokens.get().authenticate(token, audiences));
     }
 
-    private static Supplier<OidcAndAnonymousConfig> authenticationRules(
-            GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
+    /** Returns null if neither a file nor a provider is configured. */
+    private @Nullable Supplier<OidcAndAnonymousConfig> authenticationRules() {
         var file = properties.authenticationConfig();
         if (file != null) {
             return files.watch(
                     List.of(file),
-                    before -> authenticationRules(file, before, properties),
-                    new ConfigReloadMetrics("authentication", meters, Clock.systemUTC()));
+                    before -> authenticationRules(file, before),
+                    reloadMetrics("authentication"));
         }
         var provider = properties.oidc();
-        var rules =
-                OidcAndAnonymousConfig.of(
-                        provider == null ? null : provider.settings(), Clock.systemUTC());
+        if (provider == null) {
+            return null;
+        }
+        var rules = OidcAndAnonymousConfig.of(provider.settings(), Clock.systemUTC());
         return () -> rules;
     }
 
-    private static OidcAndAnonymousConfig authenticationRules(
-            Path file, @Nullable OidcAndAnonymousConfig before, GatewayProperties properties) {
+    private OidcAndAnonymousConfig authenticationRules(
+            Path file, @Nullable OidcAndAnonymousConfig before) {
         var rules = OidcAndAnonymousConfig.read(file, before, Clock.systemUTC());
         if (rules.anonymous() != null && properties.anonymous() != null) {
             throw new IllegalArgumentException(
@@ -135,17 +142,13 @@ class ConfigFilesConfiguration {
         return rules;
     }
 
-    private static AnonymousAccess anonymous(
-            GatewayProperties properties, OidcAndAnonymousConfig rules) {
-        var configured = rules.anonymous();
-        return configured == null
+    private AnonymousAccess anonymous(@Nullable AnonymousAccess fromFile) {
+        return fromFile == null
                 ? AnonymousAccess.everywhere(!Boolean.FALSE.equals(properties.anonymous()))
-                : configured;
+                : fromFile;
     }
 
-    @Bean
-    AuthorizerChainFactory authorizers(
-            GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
+    AuthorizerChainFactory authorizers() {
         var file = properties.authorizationConfig();
         if (file == null) {
             return AuthorizerChainFactory.NODE_RBAC;
@@ -156,27 +159,32 @@ class ConfigFilesConfiguration {
                         Stream.of(file, policy).filter(Objects::nonNull).toList(),
                         AuthorizationConfigFile.LoadedConfig::referencedFiles,
                         _ -> AuthorizationConfigFile.read(file, policy),
-                        new ConfigReloadMetrics("authorization", meters, Clock.systemUTC()));
+                        reloadMetrics("authorization"));
         return new ReloadingAuthorizerChainFactory(() -> contents.get().order());
-    }
-
-    @Bean
-    KmsPluginPool kmsPlugins() {
-        return KmsPluginPool.forServer();
     }
 
     /**
      * Returns the transformer for encryption at rest, which reloads its configuration file on use.
      */
-    @Bean
-    ValueTransformer storedValues(
-            GatewayProperties properties, KmsPluginPool plugins, MeterRegistry meters) {
+    ValueTransformer storedValues() {
         var file = properties.encryptionProviderConfig();
         return file == null
                 ? ValueTransformer.PLAIN
                 : ReloadingEncryptionConfig.read(
                         file,
-                        plugins,
-                        new ConfigReloadMetrics("encryption", meters, Clock.systemUTC())::changed);
+                        stop.own(KmsPluginPool.forServer()),
+                        reloadMetrics("encryption")::changed);
+    }
+
+    Auditor auditor() {
+        var audit = properties.audit();
+        if (audit == null) {
+            return Auditor.NONE;
+        }
+        return stop.own(PolicyAuditor.of(audit.settings(), files, Clock.systemUTC(), meters));
+    }
+
+    private ConfigReloadMetrics reloadMetrics(String configuration) {
+        return new ConfigReloadMetrics(configuration, meters, Clock.systemUTC());
     }
 }
