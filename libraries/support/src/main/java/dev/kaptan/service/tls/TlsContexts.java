@@ -35,6 +35,12 @@ public final class TlsContexts {
                 new AcceptAnyClientTrustManager(clientAuthorities));
     }
 
+    /** Creates a server context that fails the handshake for a certificate of any other CA. */
+    public static SSLContext verifyingServer(
+            SingleCertificateKeyManager identity, List<X509Certificate> clientAuthorities) {
+        return context(identity, trustManager(clientAuthorities));
+    }
+
     /** Creates a client context, which presents a certificate if it has an identity. */
     public static SSLContext client(
             @Nullable SingleCertificateKeyManager identity, TrustManager servers) {

@@ -17,6 +17,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.service.boot.ServiceLifecycle;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,8 +26,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.jetty.ConfigurableJettyWebServerFactory;
-import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
@@ -87,18 +86,12 @@ public class AgentConfiguration {
     }
 
     @Bean
-    AgentLoop agentLoop(NodeAgent agent) {
-        return agent.loop();
+    ServiceLifecycle agentLoop(NodeAgent agent) {
+        return new ServiceLifecycle(agent.loop()::start, agent.loop()::stop);
     }
 
     @Bean
     KubeletApiSources kubeletApi(NodeAgent agent) {
         return agent.api();
-    }
-
-    @Bean
-    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> bridgeListener(
-            AgentProperties properties) {
-        return KubeletApiConfiguration.bridgeListener(properties);
     }
 }

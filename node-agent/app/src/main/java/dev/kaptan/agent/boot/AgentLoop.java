@@ -11,7 +11,6 @@ import dev.kaptan.runtime.RuntimeEventSubscription;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.SmartLifecycle;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -23,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs the agent: starts its loops once the API server is reachable, and stops them on shutdown.
  */
-final class AgentLoop implements SmartLifecycle {
+final class AgentLoop {
 
     /** The delay before relisting containers, so that a burst of changes causes only one relist. */
     private static final Duration DEBOUNCE = Duration.ofMillis(30);
@@ -70,8 +69,7 @@ final class AgentLoop implements SmartLifecycle {
         this.threads = threads;
     }
 
-    @Override
-    public void start() {
+    void start() {
         running = true;
         threads.execute(reporter);
         subscription = containers.onRuntimeEvent(changed::release);
@@ -120,18 +118,12 @@ final class AgentLoop implements SmartLifecycle {
         uids.forEach(workers::resync);
     }
 
-    @Override
-    public void stop() {
+    void stop() {
         shutdown.beforeStop(reporter::wake);
         running = false;
         if (subscription != null) {
             subscription.close();
         }
         workers.close();
-    }
-
-    @Override
-    public boolean isRunning() {
-        return running;
     }
 }

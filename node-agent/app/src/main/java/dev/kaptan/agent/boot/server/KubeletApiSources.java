@@ -5,6 +5,7 @@ import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.boot.config.AgentSettings;
 import dev.kaptan.agent.stats.VolumeStatsCache;
 import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.client.boot.DelegatedAuthorizer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
@@ -53,12 +54,23 @@ public final class KubeletApiSources {
         volumes = new VolumeProvisioner(properties.dataDir(), settings.eviction());
     }
 
+    InProcessEndpoint.Response summary() {
+        return InProcessEndpoint.Response.json(
+                JsonMapper.shared().writeValueAsBytes(stats.summary()));
+    }
+
+    KubeletAuthFilter authFilter() {
+        return new KubeletAuthFilter(
+                properties.nodeName(),
+                properties.allowedClients(),
+                new DelegatedAuthorizer(client));
+    }
+
     /** Returns the requests that other components make: usage, and volume directories. */
     public InProcessEndpoint endpoint() {
         return (method, target) ->
                 method.equals("GET") && target.getPath().equals("/stats/summary")
-                        ? InProcessEndpoint.Response.json(
-                                JsonMapper.shared().writeValueAsBytes(stats.summary()))
+                        ? summary()
                         : volumes.handle(method, target);
     }
 }

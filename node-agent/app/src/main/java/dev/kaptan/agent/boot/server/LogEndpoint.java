@@ -12,19 +12,13 @@ import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
 
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 
 /** Serves {@code /containerLogs}, which returns or streams the log of a container. */
-@RestController
 final class LogEndpoint {
     private static final Logger log = LoggerFactory.getLogger(LogEndpoint.class);
 
@@ -36,27 +30,24 @@ final class LogEndpoint {
         this.runtime = runtime;
     }
 
-    @GetMapping("/containerLogs/{namespace}/{pod}/{container}")
-    void logs(
-            @PathVariable String namespace,
-            @PathVariable String pod,
-            @PathVariable String container,
-            @RequestParam(defaultValue = "false") boolean follow,
-            @RequestParam(defaultValue = "false") boolean previous,
-            @RequestParam(defaultValue = "false") boolean timestamps,
-            @RequestParam(required = false) @Nullable Long tailLines,
-            @RequestParam(required = false) @Nullable Long limitBytes,
-            @RequestParam(required = false) @Nullable Long sinceSeconds,
-            @RequestParam(required = false) @Nullable String sinceTime,
-            HttpServletRequest request,
-            HttpServletResponse response)
+    /**
+     * @param path the segments {@code containerLogs}, namespace, Pod and container
+     */
+    void serve(List<String> path, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        var target = targets.forLogs(namespace, pod, container, previous);
-        var since = since(sinceSeconds, sinceTime);
+        var query = new QueryParameters(request.getQueryString());
+        boolean previous = query.flag("previous");
+        var options =
+                new LogOptions(
+                        query.flag("follow") && !previous,
+                        query.flag("timestamps"),
+                        since(query.number("sinceSeconds"), query.first("sinceTime")),
+                        query.number("tailLines"),
+                        query.number("limitBytes"));
+        var target = targets.forLogs(path.get(1), path.get(2), path.get(3), previous);
         response.setContentType("text/plain");
         response.flushBuffer();
         var out = response.getOutputStream();
-        var options = new LogOptions(follow && !previous, timestamps, since, tailLines, limitBytes);
         try (var disconnectDetector =
                 ClientDisconnectDetector.of(
                         ServletContextRequest.getServletContextRequest(request),
@@ -69,7 +60,7 @@ final class LogEndpoint {
                         out.flush();
                     });
         } catch (InterruptedException e) {
-            log.debug("The client stopped reading the log of {}/{}", namespace, pod);
+            log.debug("The client stopped reading the log of {}/{}", path.get(1), path.get(2));
         }
     }
 
@@ -83,10 +74,5 @@ final class LogEndpoint {
             throw PodOrContainerLookupException.badRequest(
                     "sinceTime '%s' is not an RFC 3339 time".formatted(time));
         }
-    }
-
-    @ExceptionHandler
-    ResponseEntity<String> handleNoSuchTarget(PodOrContainerLookupException e) {
-        return ResponseEntity.status(e.status()).body(e.getMessage());
     }
 }

@@ -12,13 +12,6 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
-import org.springframework.http.server.ServletServerHttpRequest;
-import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.util.UriComponentsBuilder;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -31,13 +24,11 @@ import java.util.concurrent.ExecutorService;
  * versions use. Like upstream's {@code httpstream.Handshake}, selects the first supported protocol
  * that the client offers.
  */
-@RestController
 final class SpdyEndpoint {
 
     private static final String PROTOCOLS = "X-Stream-Protocol-Version";
     private static final String ACCEPTED = "X-Accepted-Stream-Protocol-Versions";
     private static final String SPDY = "SPDY/3.1";
-    private static final String UPGRADE_HEADER = "Upgrade=" + SPDY;
 
     private final ContainerResolver targets;
     private final ContainerRuntime runtime;
@@ -49,12 +40,12 @@ final class SpdyEndpoint {
         this.threads = threads;
     }
 
-    @RequestMapping(
-            path = {"/exec/{namespace}/{pod}/{container}", "/attach/{namespace}/{pod}/{container}"},
-            headers = UPGRADE_HEADER)
-    void command(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        var uri = new ServletServerHttpRequest(request).getURI();
-        var requested = ExecRequest.of(UriComponentsBuilder.fromUri(uri).build());
+    static boolean isRequested(HttpServletRequest request) {
+        return SPDY.equals(request.getHeader("Upgrade"));
+    }
+
+    void command(ExecRequest requested, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
         if (!requested.stdin() && !requested.stdout() && !requested.stderr()) {
             throw PodOrContainerLookupException.badRequest(
                     "you must specify at least 1 of stdin, stdout, stderr");
@@ -78,12 +69,8 @@ final class SpdyEndpoint {
                                 ended));
     }
 
-    @RequestMapping(path = "/portForward/{namespace}/{pod}", headers = UPGRADE_HEADER)
     void portForward(
-            @PathVariable String namespace,
-            @PathVariable String pod,
-            HttpServletRequest request,
-            HttpServletResponse response)
+            String namespace, String pod, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         var sandbox = targets.sandbox(namespace, pod);
         if (negotiateProtocol(request, response, List.of(SpdyPortForwarder.PROTOCOL)) != null) {
@@ -141,10 +128,5 @@ final class SpdyEndpoint {
                 ServletContextRequest.getServletContextRequest(request),
                 new SpdyServerConnection(service, threads));
         response.flushBuffer();
-    }
-
-    @ExceptionHandler
-    ResponseEntity<String> handleNoSuchTarget(PodOrContainerLookupException e) {
-        return ResponseEntity.status(e.status()).body(e.getMessage());
     }
 }

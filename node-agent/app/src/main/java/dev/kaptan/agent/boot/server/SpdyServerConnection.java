@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The server side of a connection that was upgraded to SPDY/3.1. Pings detect a disconnected
- * client, as in {@link WebSocketSender}.
+ * client, as in {@link WebSocketConnection}.
  */
 final class SpdyServerConnection implements TunnelConnection.Backend {
 

@@ -22,9 +22,6 @@ import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.kernel.CgroupStatsReader;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.MediaType;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +41,6 @@ import java.util.stream.Collectors;
  * Pods and containers for metrics-server and similar tools, and the usage of the Pods'
  * PersistentVolumeClaims.
  */
-@RestController
 final class StatsEndpoint {
     private final RuntimePodCache view;
     private final ContainerRuntime runtime;
@@ -98,13 +94,11 @@ final class StatsEndpoint {
         return sandboxes;
     }
 
-    @GetMapping(value = "/metrics/resource", produces = MediaType.TEXT_PLAIN_VALUE)
     String resource() {
         var usages = usages();
         return ResourceMetrics.text(host(usages), clock.instant(), usages, pods(usages));
     }
 
-    @GetMapping(value = "/metrics/cadvisor", produces = MediaType.TEXT_PLAIN_VALUE)
     String cadvisor() {
         var containerSample = new ArrayList<ContainerSample>();
         var usages = usages();
@@ -152,7 +146,6 @@ final class StatsEndpoint {
         return new HostUsage(cpu, memory);
     }
 
-    @GetMapping(value = "/stats/summary", produces = MediaType.APPLICATION_JSON_VALUE)
     Map<String, Object> summary() {
         var usages = usages();
         var host = host(usages);

@@ -8,7 +8,6 @@ import dev.kaptan.agent.volume.VolumeDirectoryStore;
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.util.UriComponentsBuilder;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -76,9 +75,7 @@ final class VolumeProvisioner implements InProcessEndpoint {
             return null;
         }
         var name = path.group(2);
-        var query =
-                UriComponentsBuilder.fromUri(target).build().getQueryParams().toSingleValueMap();
-        query.replaceAll((key, value) -> Objects.requireNonNullElse(value, ""));
+        var query = new QueryParameters(target.getRawQuery());
         try {
             return switch (method
                     + " "
@@ -96,14 +93,16 @@ final class VolumeProvisioner implements InProcessEndpoint {
     }
 
     /** The query names the {@code snapshot} to restore or the {@code volume} to clone, if any. */
-    private Map<String, Object> createVolume(String name, Map<String, String> query)
+    private Map<String, Object> createVolume(String name, QueryParameters query)
             throws IOException {
         var target = new DirectoryRef(volumes, name);
+        var snapshot = query.first("snapshot");
+        var volume = query.first("volume");
         boolean ready = true;
-        if (query.containsKey("snapshot")) {
-            ready = copies.ensureCopied(new DirectoryRef(snapshots, query.get("snapshot")), target);
-        } else if (query.containsKey("volume")) {
-            ready = copies.ensureCopied(new DirectoryRef(volumes, query.get("volume")), target);
+        if (snapshot != null) {
+            ready = copies.ensureCopied(new DirectoryRef(snapshots, snapshot), target);
+        } else if (volume != null) {
+            ready = copies.ensureCopied(new DirectoryRef(volumes, volume), target);
         } else {
             var created = volumes.create(name);
         }
@@ -111,12 +110,12 @@ final class VolumeProvisioner implements InProcessEndpoint {
     }
 
     /** Without a source {@code volume} in the query, only checks whether the snapshot exists. */
-    private boolean createSnapshot(String name, Map<String, String> query) throws IOException {
-        return !query.containsKey("volume")
+    private boolean createSnapshot(String name, QueryParameters query) throws IOException {
+        var volume = query.first("volume");
+        return volume == null
                 ? Files.isDirectory(snapshots.path(name))
                 : copies.ensureCopied(
-                        new DirectoryRef(volumes, query.get("volume")),
-                        new DirectoryRef(snapshots, name));
+                        new DirectoryRef(volumes, volume), new DirectoryRef(snapshots, name));
     }
 
     private Response remove(DirectoryRef directory) throws IOException {

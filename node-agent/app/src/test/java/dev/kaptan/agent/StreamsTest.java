@@ -1,6 +1,7 @@
 package dev.kaptan.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -22,13 +23,23 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
-/** Tests the whole agent with SPDY/3.1 clients. */
-class SpdyTest {
+/** Tests the whole agent with SPDY/3.1 and WebSocket clients. */
+class StreamsTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String EXEC = "/exec/default/box/app?command=";
@@ -64,7 +75,7 @@ class SpdyTest {
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime);
         AgentUnderTest.assignPodCidr(api);
         api.create(TestPods.bound("box", "busybox:1.36"));
-        Polling.await(SOON).until(SpdyTest::runs);
+        Polling.await(SOON).until(StreamsTest::runs);
     }
 
     private static boolean runs() {
@@ -195,5 +206,72 @@ class SpdyTest {
             client.writeRaw("\u0080\11\0\1\0\0\0\0"); // version 9
             assertThat(client.isDisconnected()).isTrue();
         }
+    }
+
+    /** Collects a WebSocket's binary messages by channel, until the server closes it. */
+    private static final class Channels implements WebSocket.Listener {
+        final Map<Integer, String> text = new ConcurrentHashMap<>();
+        final CompletableFuture<Integer> closed = new CompletableFuture<>();
+        private int channel = -1;
+
+        @Override
+        public CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
+            if (channel < 0) {
+                channel = data.get();
+            }
+            text.merge(channel, UTF_8.decode(data).toString(), String::concat);
+            channel = last ? -1 : channel;
+            socket.request(1);
+            return null;
+        }
+
+        @Override
+        public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+            closed.complete(code);
+            return null;
+        }
+    }
+
+    private static WebSocket connect(String path, Channels channels) throws Exception {
+        return HttpClient.newBuilder()
+                .sslContext(pki.client("kube-apiserver-kubelet-client"))
+                .build()
+                .newWebSocketBuilder()
+                .subprotocols("v9.channel.k8s.io", "v5.channel.k8s.io", "v4.channel.k8s.io")
+                .buildAsync(URI.create(agent.url(path).replace("https:", "wss:")), channels)
+                .get(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void carriesACommandsStreamsOverWebSocket() throws Exception {
+        var channels = new Channels();
+        var socket = connect(EXEC + "%33&input=1&output=1&error=1", channels);
+        var input = "0123456789".repeat(30_000);
+        socket.sendBinary(UTF_8.encode("\0" + input), true).join();
+        socket.sendBinary(ByteBuffer.wrap(new byte[] {(byte) 255, 0}), true).join();
+
+        assertThat(socket.getSubprotocol()).isEqualTo("v5.channel.k8s.io");
+        assertThat(channels.closed.get(1, TimeUnit.MINUTES)).isEqualTo(WebSocket.NORMAL_CLOSURE);
+        assertThat(channels.text).containsEntry(1, input).containsEntry(2, "complaint");
+        assertThat(channels.text.get(3)).contains("\"message\":\"3\"");
+    }
+
+    @Test
+    void reportsErrorsOverWebSocket() throws Exception {
+        var channels = new Channels();
+        connect("/exec/default/box/other?command=0&output=1", channels);
+        assertThat(channels.closed.get(1, TimeUnit.MINUTES)).isEqualTo(WebSocket.NORMAL_CLOSURE);
+        assertThat(channels.text.get(3)).contains("container not found");
+
+        var forwarded = new Channels();
+        connect("/portForward/default/box?port=80", forwarded);
+        Polling.await(SOON)
+                .until(() -> forwarded.text.getOrDefault(1, "").contains("has no network"));
+
+        assertThatThrownBy(() -> connect("/portForward/default/nobody?port=80", new Channels()))
+                .cause()
+                .isInstanceOfSatisfying(
+                        WebSocketHandshakeException.class,
+                        refused -> assertThat(refused.getResponse().statusCode()).isEqualTo(404));
     }
 }
