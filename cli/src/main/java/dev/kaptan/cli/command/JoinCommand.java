@@ -4,7 +4,7 @@ import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.service.HostName;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.JoinedNodeArguments;
+import dev.kaptan.standalone.config.JoinedNodeSettings;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.join.CaCertHash;
@@ -178,7 +178,7 @@ public final class JoinCommand implements Callable<Integer> {
      */
     private static void joinControlPlane(Path directory, ControlPlaneJoinData joinData)
             throws IOException {
-        JoinedNodeArguments.reserveServiceNetwork(directory, joinData.serviceRange());
+        JoinedNodeSettings.reserveServiceNetwork(directory, joinData.serviceRange());
         joinData.save(directory);
         System.out.printf(
                 "This host is joining the control plane as node %s.%n", joinData.plane().node());

@@ -1,13 +1,13 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.agent.boot.NodeAgent;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.standalone.config.JoinedNodeArguments;
+import dev.kaptan.standalone.component.JoinedNodeAgent;
+import dev.kaptan.standalone.config.JoinedNodeSettings;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -30,7 +30,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.ApplicationContext;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -102,14 +101,14 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
     private void run(
             Path directory, JoinedNodeConfig member, NodeCredentials files, ApiServerRelay relay)
             throws IOException, InterruptedException {
-        var arguments =
-                JoinedNodeArguments.of(directory, member, config.get(ClusterSetting.ENGINE), files);
+        var settings =
+                JoinedNodeSettings.of(directory, member, config.get(ClusterSetting.ENGINE), files);
         new ConfigFile(directory).write(config);
         try (var started =
-                ContainerEngineStarter.of(directory, arguments.engine(), List.of(member.node()))) {
+                ContainerEngineStarter.of(directory, settings.engine(), List.of(member.node()))) {
             boolean again = true;
             while (again) {
-                again = serve(directory, member, files, relay, arguments, started);
+                again = serve(directory, member, files, relay, settings, started);
             }
         }
     }
@@ -120,13 +119,13 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
             JoinedNodeConfig member,
             NodeCredentials files,
             ApiServerRelay relay,
-            JoinedNodeArguments arguments,
+            JoinedNodeSettings settings,
             ContainerEngineStarter started)
             throws IOException, InterruptedException {
         var start = Instant.now();
         try (var servers = ApiServerDiscovery.poll(directory, relay, files.kubeconfig());
-                var agent = AgentApplication.start(arguments.toArray())) {
-            stop.extendTimeout(agent.getBean(NodeAgent.class).extraShutdownTimeout());
+                var node = JoinedNodeAgent.start(settings, files.kubeconfig())) {
+            stop.extendTimeout(node.agent().extraShutdownTimeout());
             stop.runUntilStopped(() -> {
                 started.await();
                 RunClusterCommand.announce(
@@ -136,7 +135,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                                 false));
             });
             try (var heapShrinker = HeapShrinker.startWithoutPeers()) {
-                return awaitRenewal(directory, member, files, relay, agent);
+                return awaitRenewal(directory, member, files, relay, node.agent());
             }
         }
     }
@@ -147,7 +146,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
             JoinedNodeConfig member,
             NodeCredentials files,
             ApiServerRelay relay,
-            ApplicationContext agent)
+            NodeAgent agent)
             throws InterruptedException {
         while (!stop.await(CERTIFICATE_CHECK_INTERVAL)) {
             try {
@@ -158,7 +157,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                 recordOverdueRenewals(files, agent);
             } catch (JoinException | IOException e) {
                 LOG.warn("Failed to renew the node's certificates: {}", FileErrors.message(e));
-                agent.getBean(NodeAgent.class).recordRenewalFailure(false);
+                agent.recordRenewalFailure(false);
             }
         }
         return false;
@@ -167,12 +166,11 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
     /**
      * Records a renewal failure in the metrics for each certificate that is overdue for renewal.
      */
-    private static void recordOverdueRenewals(NodeCredentials files, ApplicationContext agent)
+    private static void recordOverdueRenewals(NodeCredentials files, NodeAgent agent)
             throws IOException {
         for (var certificateUsage : CertificateUsage.values()) {
             if (!files.isCurrent(certificateUsage, Instant.now())) {
-                agent.getBean(NodeAgent.class)
-                        .recordRenewalFailure(certificateUsage == CertificateUsage.SERVING);
+                agent.recordRenewalFailure(certificateUsage == CertificateUsage.SERVING);
             }
         }
     }

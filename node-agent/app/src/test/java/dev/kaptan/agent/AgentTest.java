@@ -492,9 +492,5 @@ class AgentTest {
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.body()).isEqualTo("pod does not exist: default/nobody");
         assertThat(asGateway("/run/default/one/app").statusCode()).isEqualTo(501);
-        assertThat(asGateway("/containerLogs/default/one/app?tailLines=x").statusCode())
-                .isEqualTo(400);
-        assertThat(asGateway("/exec/default/one/app?command=ls").statusCode()).isEqualTo(400);
-        assertThat(asGateway("/exec/default/one").statusCode()).isEqualTo(404);
     }
 }

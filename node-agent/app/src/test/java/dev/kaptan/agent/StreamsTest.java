@@ -1,6 +1,7 @@
 package dev.kaptan.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
@@ -37,6 +40,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLContext;
 
 /** Tests the whole agent with SPDY/3.1 and WebSocket clients. */
 class StreamsTest {
@@ -206,6 +211,28 @@ class StreamsTest {
             client.writeRaw("\u0080\11\0\1\0\0\0\0"); // version 9
             assertThat(client.isDisconnected()).isTrue();
         }
+    }
+
+    private static int get(SSLContext tls, String path) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(agent.url(path))).build();
+        try (var client = HttpClient.newBuilder().sslContext(tls).build()) {
+            return client.send(request, BodyHandlers.discarding()).statusCode();
+        }
+    }
+
+    @Test
+    void rejectsAnAllowedNameFromAnotherCa(@TempDir Path other) throws Exception {
+        var forged = pki.client("kube-apiserver-kubelet-client", new TestPki(other));
+        assertThatIOException().isThrownBy(() -> get(forged, "/containerLogs/default/box/app"));
+    }
+
+    @Test
+    void rejectsMalformedRequests() throws Exception {
+        var tls = pki.client("kube-apiserver-kubelet-client");
+        assertThat(get(tls, "/containerLogs/default/box/app?tailLines=1")).isEqualTo(200);
+        assertThat(get(tls, "/containerLogs/default/box/app?tailLines=x")).isEqualTo(400);
+        assertThat(get(tls, EXEC + "0&output=1")).as("without an upgrade").isEqualTo(400);
+        assertThat(get(tls, "/exec/default/box")).isEqualTo(404);
     }
 
     /** Collects a WebSocket's binary messages by channel, until the server closes it. */

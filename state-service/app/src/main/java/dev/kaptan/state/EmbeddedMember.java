@@ -33,9 +33,7 @@ public final class EmbeddedMember implements AutoCloseable {
             StartupProgress progress,
             Consumer<LocalClient> recovered) {
         try {
-            node =
-                    StateConfiguration.start(
-                            properties.get(), environment, scrape, progress, recovered);
+            node = StateNodes.start(properties.get(), environment, scrape, progress, recovered);
         } catch (RuntimeException e) {
             throw new IllegalStateException(StartupFailureMessage.describe(e), e);
         }

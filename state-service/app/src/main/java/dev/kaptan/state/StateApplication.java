@@ -35,8 +35,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-import java.util.List;
-
 /** Starts the state service. Its defaults are in {@code kaptan-state.yml}. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties(StateProperties.class)
@@ -67,9 +65,8 @@ public class StateApplication {
 
     /** Accepts any property under the storage engine's name, which that engine binds by itself. */
     @Bean
-    public static UnknownPropertyCheck unknownPropertyCheck(Environment environment) {
-        var engine = environment.getProperty("kaptan.state.engine", StateProperties.RATIS);
-        return new UnknownPropertyCheck(List.of("kaptan.state." + engine));
+    static UnknownPropertyCheck unknownPropertyCheck(Environment environment) {
+        return new UnknownPropertyCheck(StateNodes.enginePrefixes(environment));
     }
 
     /** Runs the service. If startup fails, prints one line and exits with code 1. */

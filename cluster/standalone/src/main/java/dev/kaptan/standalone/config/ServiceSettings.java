@@ -18,13 +18,14 @@ import dev.kaptan.gateway.GatewayProperties.AuditWebhook;
 import dev.kaptan.gateway.GatewayProperties.AuthenticationTokenWebhook;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.scheduler.boot.SchedulerProperties;
+import dev.kaptan.service.boot.KnownProperties;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
-import dev.kaptan.state.StateApplication;
+import dev.kaptan.state.StateNodes;
 import dev.kaptan.state.StateProperties;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -57,29 +58,34 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
     /** Small, because up to two segments of the log stay in the heap that all services share. */
     private static final DataSize SEGMENT_SIZE = DataSize.ofMegabytes(8);
 
+    /** See {@link #processEnvironment}. */
+    public static ServiceSettings of(ClusterOptions options, ClusterPki pki) {
+        return new ServiceSettings(options, pki, processEnvironment());
+    }
+
     /**
      * Reads the environment variables and system properties of this process.
      *
      * @throws IllegalArgumentException if one of them names no property of its service
      */
-    public static ServiceSettings of(ClusterOptions options, ClusterPki pki) {
+    static Environment processEnvironment() {
         var environment = new StandardEnvironment();
         ConfigurationPropertySources.attach(environment);
-        StateApplication.unknownPropertyCheck(environment)
-                .requireKnown(
-                        environment,
-                        List.of(
-                                StateProperties.class,
-                                GatewayProperties.class,
-                                ControllerProperties.class,
-                                SchedulerProperties.class,
-                                AgentProperties.class,
-                                EvictionProperties.class,
-                                ShutdownProperties.class,
-                                CsiProperties.class,
-                                CdiProperties.class,
-                                ServiceProxyProperties.class));
-        return new ServiceSettings(options, pki, environment);
+        KnownProperties.requireKnown(
+                environment,
+                List.of(
+                        StateProperties.class,
+                        GatewayProperties.class,
+                        ControllerProperties.class,
+                        SchedulerProperties.class,
+                        AgentProperties.class,
+                        EvictionProperties.class,
+                        ShutdownProperties.class,
+                        CsiProperties.class,
+                        CdiProperties.class,
+                        ServiceProxyProperties.class),
+                StateNodes.enginePrefixes(environment));
+        return environment;
     }
 
     /**
@@ -300,27 +306,34 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
      * @param serviceProxy whether it runs the host's single service proxy, which all nodes share
      */
     public AgentSettings agent(int index, boolean serviceProxy) {
+        return agent(
+                environment,
+                agent -> {
+                    addNode(agent, index);
+                    addEngine(agent);
+                },
+                serviceProxy ? this::addServiceProxy : _ -> {});
+    }
+
+    static AgentSettings agent(
+            Environment environment,
+            Consumer<PropertyBinder<AgentProperties>> agent,
+            Consumer<PropertyBinder<ServiceProxyProperties>> serviceProxy) {
         return new AgentSettings(
-                bind(
-                        AgentProperties.class,
-                        agent -> {
-                            addNode(agent, index);
-                            addEngine(agent);
-                        }),
-                bind(
-                        EvictionProperties.class,
-                        eviction ->
-                                eviction.set(
-                                                EvictionProperties::evictionHard,
-                                                WorkstationEvictionThresholds.EVICTION_HARD)
-                                        .set(
-                                                EvictionProperties::imageGcHighThresholdPercent,
-                                                WorkstationEvictionThresholds
-                                                        .IMAGE_GC_HIGH_THRESHOLD_PERCENT)),
-                bind(ShutdownProperties.class, _ -> {}),
-                bind(CsiProperties.class, _ -> {}),
-                bind(CdiProperties.class, _ -> {}),
-                bind(ServiceProxyProperties.class, serviceProxy ? this::addServiceProxy : _ -> {}));
+                PropertyBinder.bind(environment, AgentProperties.class, agent),
+                PropertyBinder.bind(
+                        environment, EvictionProperties.class, ServiceSettings::addEviction),
+                PropertyBinder.bind(environment, ShutdownProperties.class, _ -> {}),
+                PropertyBinder.bind(environment, CsiProperties.class, _ -> {}),
+                PropertyBinder.bind(environment, CdiProperties.class, _ -> {}),
+                PropertyBinder.bind(environment, ServiceProxyProperties.class, serviceProxy));
+    }
+
+    private static void addEviction(PropertyBinder<EvictionProperties> eviction) {
+        eviction.set(EvictionProperties::evictionHard, WorkstationEvictionThresholds.EVICTION_HARD)
+                .set(
+                        EvictionProperties::imageGcHighThresholdPercent,
+                        WorkstationEvictionThresholds.IMAGE_GC_HIGH_THRESHOLD_PERCENT);
     }
 
     private void addNode(PropertyBinder<AgentProperties> agent, int index) {

@@ -55,13 +55,18 @@ public final class TestPki {
      * none if null.
      */
     public SSLContext client(String name) throws Exception {
+        return client(name, this);
+    }
+
+    /** Like {@link #client(String)}, with a certificate from the CA of another PKI. */
+    public SSLContext client(String name, TestPki issuer) throws Exception {
         var trust = KeyStore.getInstance("PKCS12");
         trust.load(null, null);
         trust.setCertificateEntry("ca", ca);
         var trusts = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trusts.init(trust);
         var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(keyStore(name), NO_PASSWORD);
+        keys.init(issuer.keyStore(name), NO_PASSWORD);
         var context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), trusts.getTrustManagers(), null);
         return context;
