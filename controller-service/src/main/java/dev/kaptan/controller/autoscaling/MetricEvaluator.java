@@ -1,5 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.controller.pods.SelectorFormat;
+
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ContainerResourceMetricSource;
@@ -191,7 +193,7 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
                                             .formatted(
                                                     namespace,
                                                     name,
-                                                    MetricSelectorFormat.toGoString(selector)),
+                                                    SelectorFormat.toGoString(selector)),
                                     () -> source.externalMetric(namespace, name, selector))
                             .stream()
                             .mapToLong(Long::longValue)
@@ -220,7 +222,7 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
     }
 
     private static String external(String name, @Nullable LabelSelector selector) {
-        return "external metric " + name + "(" + MetricSelectorFormat.toGoString(selector) + ")";
+        return "external metric " + name + "(" + SelectorFormat.toGoString(selector) + ")";
     }
 
     /** Compares a workload-wide value with a total target or a per-Pod target. */

@@ -8,6 +8,7 @@ import dev.kaptan.controller.autoscaling.MetricsApiResponses.PodList;
 import dev.kaptan.controller.autoscaling.MetricsApiResponses.PodUsage;
 import dev.kaptan.controller.autoscaling.MetricsApiResponses.ValueList;
 import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.controller.pods.SelectorFormat;
 import dev.kaptan.helpers.time.GoDuration;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -238,7 +239,7 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     private static String encoded(@Nullable LabelSelector selector) {
-        return encoded(MetricSelectorFormat.toQueryParameter(selector));
+        return encoded(SelectorFormat.toQueryParameter(selector));
     }
 
     private static String encoded(String text) {

@@ -16,19 +16,12 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 
 /** Decides which Jobs a CronJob creates and deletes. Reads only a snapshot, never the API. */
 final class CronJobPlanner {
-    /** Upstream's format for a missed time (RFC 1123 with a numeric zone). */
-    private static final DateTimeFormatter MISSED_TIME_FORMAT =
-            DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
 
     /** The number of missed runs above which a warning about clock skew is recorded. */
     private static final int MAX_MISSED_RUNS = 100;
@@ -164,11 +157,7 @@ final class CronJobPlanner {
     private boolean shouldStart(CronSchedule schedule, Instant start, Instant run, List<Job> jobs) {
         Long deadline = spec.getStartingDeadlineSeconds();
         if (deadline != null && ApiTimestamps.plusSecondsCapped(run, deadline).isBefore(now)) {
-            addEvent(
-                    false,
-                    "MissSchedule",
-                    "Missed scheduled time to start a job: " + MISSED_TIME_FORMAT.format(run));
-            return false;
+            return false; // Upstream looks only within the deadline, so it records no event.
         }
         if (deadline == null && missedTooMany(schedule, start, run)) {
             addEvent(

@@ -4,6 +4,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.IntOrPercent;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.controller.pods.SelectorFormat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -139,7 +140,9 @@ final class PdbStatusCalculator {
         if (unmanaged) {
             addWarning(
                     "UnmanagedPods",
-                    "Pods selected by this PodDisruptionBudget were found to be unmanaged. As a"
+                    "Pods selected by this PodDisruptionBudget (selector: "
+                            + SelectorFormat.toGoString(budget.getSpec().getSelector())
+                            + ") were found to be unmanaged. As a"
                             + " result, the status of the PDB cannot be calculated correctly, which"
                             + " may result in undefined behavior. To account for these pods please"
                             + " set \".spec.minAvailable\" field of the PDB to an integer value.");

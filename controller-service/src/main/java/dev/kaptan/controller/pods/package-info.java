@@ -1,6 +1,6 @@
 /**
- * Pod state utilities that the controllers share: readiness, deletion order, backoff and disruption
- * conditions.
+ * Pod state utilities that the controllers share: readiness, deletion order, backoff, selectors and
+ * disruption conditions.
  */
 @NullMarked
 package dev.kaptan.controller.pods;

@@ -1,4 +1,4 @@
-package dev.kaptan.controller.autoscaling;
+package dev.kaptan.controller.pods;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 
@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Formats metric label selectors for status messages and for metrics API queries. */
-final class MetricSelectorFormat {
+/** Formats label selectors for messages and for metrics API queries. */
+public final class SelectorFormat {
 
-    private MetricSelectorFormat() {}
+    private SelectorFormat() {}
 
-    /** Formats the selector as Go prints it, to match the metric names in upstream's messages. */
-    static String toGoString(@Nullable LabelSelector selector) {
+    /** Formats the selector as Go prints it in upstream's messages. */
+    public static String toGoString(@Nullable LabelSelector selector) {
         if (selector == null) {
             return "nil";
         }
@@ -37,7 +37,7 @@ final class MetricSelectorFormat {
     }
 
     /** Formats the selector as a {@code labelSelector} parameter. */
-    static String toQueryParameter(@Nullable LabelSelector selector) {
+    public static String toQueryParameter(@Nullable LabelSelector selector) {
         if (selector == null) {
             return "";
         }
