@@ -156,6 +156,22 @@ class CustomVersionsTest {
     }
 
     @Test
+    void aWriteKeepsTheFieldManagersOfAVersionThatIsNoLongerServed() {
+        ObjectNode definition = testCrds.serve(twoVersions(false));
+        cluster.post(V2, tab("a", "{\"cronSpec\":\"x\"}"));
+        Json.objectsAt(definition, "spec", "versions").getLast().put("served", false);
+        cluster.merge(
+                TestCrds.PATH + "/crontabs.example.com",
+                "{\"spec\":" + definition.path("spec") + "}");
+        testCrds.awaitCode(V2, 404);
+
+        ObjectNode labeled = cluster.merge(V1 + "/a", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}");
+
+        assertThat(labeled.at("/metadata/managedFields").findValuesAsString("apiVersion"))
+                .containsExactlyInAnyOrder("example.com/v1", "example.com/v2");
+    }
+
+    @Test
     void callsTheConversionWebhookForOtherVersions() throws Exception {
         testCrds.serve(twoVersions(true));
         try (var watch = new BackgroundWatch(cluster, V2 + "?watch=1", "application/json")) {

@@ -141,8 +141,7 @@ public final class ServedResource {
     }
 
     /**
-     * Converts an object between versions of the kind; returns null if either version is not
-     * served.
+     * Converts an object between versions of the kind; returns null if either version is unknown.
      */
     public @Nullable TypedObject convert(ObjectNode object, String apiVersion) {
         return storedResource.convert(object, apiVersion);

@@ -60,7 +60,7 @@ final class StoredResource implements AutoCloseable {
         return same;
     }
 
-    /** Converts an object between versions; returns null if either version is not served. */
+    /** Converts an object between versions; returns null if either version is unknown. */
     @Nullable TypedObject convert(ObjectNode object, String apiVersion) {
         Kind from = version(object.path("apiVersion").asString(""));
         Kind to = version(apiVersion);
@@ -77,10 +77,13 @@ final class StoredResource implements AutoCloseable {
     }
 
     private @Nullable Kind version(String apiVersion) {
-        return versions.stream()
-                .filter(kind -> kind.apiVersion().equals(apiVersion))
-                .findFirst()
-                .orElse(null);
+        for (Kind kind : versions) {
+            if (kind.apiVersion().equals(apiVersion)) {
+                return kind;
+            }
+        }
+        StorageConversion conversion = versions.getFirst().strategy().storageConversion();
+        return conversion == null ? null : conversion.unserved(apiVersion);
     }
 
     String prefix() {

@@ -31,7 +31,7 @@ public interface ApplyVersionConverter {
 
     /**
      * Returns the object in the given version (unchanged if it already has that version), or null
-     * if the version is not served.
+     * if the kind has no such version.
      */
     @Nullable TypedObject convert(ObjectNode object, String apiVersion);
 }

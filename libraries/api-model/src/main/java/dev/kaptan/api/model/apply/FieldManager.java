@@ -4,6 +4,7 @@ import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.EmptyFields;
 import dev.kaptan.api.model.schema.Schema;
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.helpers.YieldingFieldManager;
 
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,8 @@ public final class FieldManager {
     }
 
     /**
-     * Updates field ownership for a write other than an apply. If an item of a changed list lacks
-     * its keys, leaves ownership unchanged and lets validation report the error.
+     * Updates field ownership for a write other than an apply. As upstream, removes all managed
+     * fields if a list item lacks its keys or a conversion fails.
      *
      * @param live the current object, or null on create
      * @param object the new object; its {@code managedFields} are modified
@@ -78,8 +79,8 @@ public final class FieldManager {
             ObjectNode before = live == null ? empty(object) : withoutManagedFields(live);
             try {
                 record(managedFields, before, withoutManagedFields(object), writer.manager());
-            } catch (IllegalArgumentException itemWithoutKey) {
-                managedFields = managedFields(live, object);
+            } catch (IllegalArgumentException | ApiException untrackable) {
+                managedFields = new ManagedFields();
             }
         }
         managedFields.writeTo(object);

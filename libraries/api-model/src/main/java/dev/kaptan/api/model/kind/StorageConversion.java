@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.kind;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -31,6 +33,14 @@ public interface StorageConversion {
     /** Returns whether an object may differ after it has been converted in both directions. */
     default boolean isLossy() {
         return false;
+    }
+
+    /**
+     * Returns a version that a CRD defines but does not serve, or null. Field managers may still
+     * refer to it.
+     */
+    default @Nullable Kind unserved(String apiVersion) {
+        return null;
     }
 
     /** Returns whether a version is not, or no longer, among those of a CRD. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -69,10 +70,35 @@ final class CrdKindFactory {
             throw new IllegalArgumentException("it has no storage version or no name");
         }
         var versions = new CrdVersions(crd.group(), storage, rules, conversions.apply(crd));
+        var kinds = new VersionKinds(crd, versions);
         return crd.versions().stream()
                 .filter(desired)
-                .map(version -> kind(crd, version, versions))
+                .map(version -> kinds.apply(crd.group() + "/" + name(version)))
                 .toList();
+    }
+
+    /** Builds the kind of each version on first use, since most unserved ones are never needed. */
+    private static final class VersionKinds implements Function<String, Kind> {
+        private final Crd crd;
+        private final CrdVersions versions;
+        private final Map<String, Kind> built = new ConcurrentHashMap<>();
+
+        VersionKinds(Crd crd, CrdVersions versions) {
+            this.crd = crd;
+            this.versions = versions;
+        }
+
+        @Override
+        public Kind apply(String apiVersion) {
+            return built.computeIfAbsent(
+                    apiVersion,
+                    absent ->
+                            crd.versions().stream()
+                                    .filter(version -> apiVersion.endsWith("/" + name(version)))
+                                    .map(version -> kind(crd, version, versions, this))
+                                    .findFirst()
+                                    .orElseThrow());
+        }
     }
 
     private static String name(ObjectNode version) {
@@ -87,7 +113,8 @@ final class CrdKindFactory {
                         .put("x-kubernetes-preserve-unknown-fields", true);
     }
 
-    private static Kind kind(Crd crd, ObjectNode version, CrdVersions versions) {
+    private static Kind kind(
+            Crd crd, ObjectNode version, CrdVersions versions, VersionKinds kinds) {
         String group = crd.group();
         String name = name(version);
         String apiVersion = group + "/" + name;
@@ -95,7 +122,7 @@ final class CrdKindFactory {
         var definitions = new CrdOpenApiSchemas(group, name, names, schema(version));
         var strategy =
                 new CustomResourceStrategy(
-                        new CustomResourceStorageConversion(versions, apiVersion),
+                        new CustomResourceStorageConversion(versions, apiVersion, kinds),
                         versions.rulesOf(apiVersion),
                         version.path("subresources"),
                         deprecation(crd, version),

@@ -1,17 +1,23 @@
 package dev.kaptan.api.engine.extension.crd;
 
+import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.StorageConversion;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Converts between one served version of a custom resource and any version that it is stored in.
  *
  * @param served the served {@code apiVersion}
+ * @param kinds returns the kind of any version of the CRD
  */
-record CustomResourceStorageConversion(CrdVersions versions, String served)
+record CustomResourceStorageConversion(
+        CrdVersions versions, String served, Function<String, Kind> kinds)
         implements StorageConversion {
 
     @Override
@@ -47,5 +53,10 @@ record CustomResourceStorageConversion(CrdVersions versions, String served)
     @Override
     public boolean isLossy() {
         return !served.equals(versions.storage());
+    }
+
+    @Override
+    public @Nullable Kind unserved(String apiVersion) {
+        return lacks(apiVersion) ? null : kinds.apply(apiVersion);
     }
 }
