@@ -45,6 +45,7 @@ import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
 import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
+import dev.kaptan.api.engine.bootstrap.MandatoryFlowControlAdmission;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheckRunner;
 import dev.kaptan.api.engine.endpoints.discovery.NonResourceHandler;
@@ -293,6 +294,7 @@ final class ApiServerEngine implements ApiServer {
                         authorizer,
                         roles,
                         TokenAuthenticators.union(authenticators),
+                        resources.kinds().release(),
                         config.clock()),
                 new MetricsApi(resources, config.usage(), config.clock()),
                 new ComponentStatusHandler(health::storeFailure, config.components(), encoder));
@@ -352,6 +354,7 @@ final class ApiServerEngine implements ApiServer {
                         new DeviceTaintTimeDefaulter(config.clock()),
                         new RbacEscalationAdmission(roles),
                         new DeviceRequestAdmission(resources),
+                        new MandatoryFlowControlAdmission(),
                         new TerminatingCrdAdmission(name -> crds.isTerminating(name))));
     }
 

@@ -95,7 +95,11 @@ class FlowRulesTest {
                  "spec": {"matchingPrecedence": 7000}}
                 """;
         first.merge(SCHEMAS + "service-accounts", taken);
-        first.merge(SCHEMAS + "catch-all", taken);
+        assertThat(
+                        first.failure(
+                                call("PATCH", SCHEMAS + "catch-all", taken)
+                                        .typed("application/merge-patch+json")))
+                .hasMessageEndingWith("spec of 'catch-all' must equal the fixed value");
         first.merge(SCHEMAS + "global-default", "{\"spec\": {\"matchingPrecedence\": 7000}}");
         first.server.close();
         try (var second = new TestServer(clock, store)) {

@@ -93,7 +93,7 @@ class KindsTest {
         assertThat(cluster.merge(REQUESTS + "/r", approved).path("status").has("conditions"))
                 .isFalse();
         assertThatThrownBy(() -> cluster.merge(REQUESTS + "/r/status", approved))
-                .hasMessageContaining("updates may not add or modify a condition");
+                .hasMessageContaining("updates may not add a condition");
         assertThat(
                         cluster.merge(REQUESTS + "/r/approval", approved)
                                 .path("status")

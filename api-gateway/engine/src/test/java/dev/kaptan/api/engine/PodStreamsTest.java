@@ -148,13 +148,15 @@ class PodStreamsTest {
     }
 
     @Test
-    void bindsWithValidLabelsOnly() {
+    void copiesTheLabelsOfABindingWithoutValidatingThem() {
         var binding =
                 "{\"metadata\":{\"name\":\"one\",\"labels\":{\"a"
                         + " b\":\"c\"}},\"target\":{\"name\":\"n1\"}}";
 
-        assertThat(cluster.failure(call("POST", PODS + "/one/binding", binding)).code())
-                .isEqualTo(422);
+        cluster.post(PODS + "/one/binding", binding);
+
+        assertThat(Json.text(cluster.get(PODS + "/one"), "metadata", "labels", "a b"))
+                .isEqualTo("c");
     }
 
     /**

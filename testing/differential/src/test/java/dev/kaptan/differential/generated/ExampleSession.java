@@ -7,8 +7,10 @@ import dev.kaptan.differential.Request;
 import dev.kaptan.differential.Response;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -98,11 +100,24 @@ final class ExampleSession {
             if (object.path("status") instanceof ObjectNode status && status.has("token")) {
                 status.put("token", "<token>");
             }
+            sortRules(object.at("/status/resourceRules"));
+            sortRules(object.at("/status/nonResourceRules"));
             object.path("columnDefinitions")
                     .forEach(column -> ((ObjectNode) column).remove("description"));
             Json.objectsAt(object, "rows").forEach(ExampleSession::normalizeRow);
         }
         return Observation.of(outcome);
+    }
+
+    /** Upstream lists the rules of a SelfSubjectRulesReview in the random order of a Go map. */
+    private static void sortRules(JsonNode rules) {
+        if (rules instanceof ArrayNode list) {
+            var sorted =
+                    list.valueStream()
+                            .sorted(Comparator.comparing(rule -> Observation.of(rule).toString()))
+                            .toList();
+            list.removeAll().addAll(sorted);
+        }
     }
 
     private static void normalizeRow(ObjectNode row) {

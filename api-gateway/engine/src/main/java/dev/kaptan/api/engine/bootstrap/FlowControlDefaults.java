@@ -23,7 +23,7 @@ final class FlowControlDefaults {
      */
     private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
-    private static final Set<String> MANDATORY = Set.of("exempt", "catch-all");
+    static final Set<String> MANDATORY = Set.of("exempt", "catch-all");
 
     private static final int QUEUE_LENGTH = 50;
 

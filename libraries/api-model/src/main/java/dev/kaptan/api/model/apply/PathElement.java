@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 import java.util.Comparator;
 import java.util.TreeSet;
@@ -73,6 +74,9 @@ record PathElement(String text) implements Comparable<PathElement> {
         Schema field = items == null ? null : items.property(name);
         if (items == null || field == null) {
             return null;
+        }
+        if (items.definition().endsWith(".LocalObjectReference")) {
+            return StringNode.valueOf(""); // the default of its name
         }
         // In upstream's schemas, a field that Go always writes defaults to its zero value.
         return field.defaultValue() == null ? items.zeroValues().get(name) : field.defaultValue();

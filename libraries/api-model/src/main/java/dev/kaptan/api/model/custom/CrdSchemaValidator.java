@@ -117,7 +117,7 @@ final class CrdSchemaValidator {
         if (schema.keys().stream()
                 .anyMatch(name ->
                         !allowedAtRoot(name)
-                                && UnsupportedSchemaKeywords.isUsed(schema.value(), name))) {
+                                && UnsupportedSchemaKeywords.isPresent(schema.value(), name))) {
             schema.invalidValue(
                     ErrorValueFormatter.json(schema.value()),
                     "only [%s] fields are allowed at the root of the schema if the status subresource is enabled"

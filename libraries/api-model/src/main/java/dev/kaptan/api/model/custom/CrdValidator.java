@@ -95,10 +95,12 @@ public final class CrdValidator {
 
     private void validate(Field crd, @Nullable Field old) {
         Field spec = crd.get("spec");
+        String required = spec.get("names", "plural").text() + "." + spec.get("group").text();
+        String mismatch = "must be spec.names.plural+\".\"+spec.group";
         Field name = crd.get("metadata", "name").or("");
-        name.invalidIf(
-                !name.is(spec.get("names", "plural").text() + "." + spec.get("group").text()),
-                "must be spec.names.plural+\".\"+spec.group");
+        name.invalidIf(!name.is(required), mismatch);
+        Field prefix = crd.get("metadata", "generateName");
+        prefix.invalidIf(old == null && !prefix.isEmpty() && !prefix.is(required), mismatch);
         CrdGroupAndScopeValidation.validate(spec);
         CrdVersionValidation.validate(new CrdSpec(spec));
         schemas.validate(new CrdSpec(spec), old == null ? null : new CrdSpec(old.get("spec")));

@@ -99,7 +99,9 @@ final class SchemaKeywordValidation {
         for (String keyword : FORBIDDEN) {
             schema.get(keyword)
                     .forbiddenIf(
-                            UnsupportedSchemaKeywords.isUsed(schema.value(), keyword),
+                            keyword.equals("dependencies")
+                                    ? schema.has(keyword)
+                                    : UnsupportedSchemaKeywords.isUsed(schema.value(), keyword),
                             keyword + " is not supported");
         }
         Field items = schema.get("items");

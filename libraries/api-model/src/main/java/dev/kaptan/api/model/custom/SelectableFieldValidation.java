@@ -27,25 +27,24 @@ final class SelectableFieldValidation {
             Field path = field.get("jsonPath");
             if (path.isEmpty()) {
                 path.required("");
-            } else if (!seen.add(path.text())) {
-                path.duplicate();
-            } else {
-                validatePath(path, schema);
+            } else if (validatePath(path, schema)) {
+                path.requireNew(seen);
             }
         }
     }
 
-    private static void validatePath(Field field, JsonNode schema) {
+    /** Returns whether the path refers to a field. */
+    private static boolean validatePath(Field field, JsonNode schema) {
         String path = field.text();
         JsonNode place = schema;
         if (path.contains("[")) {
             field.invalid("is an invalid path: array notation is not allowed");
-            return;
+            return false;
         }
         if (!path.startsWith(".")) {
             String start = path.split("\\.", 2)[0];
             field.invalid("is an invalid path: expected [ or . but got: " + start);
-            return;
+            return false;
         }
         for (String name : path.substring(1).split("\\.", -1)) {
             place = place.path("properties").path(name);
@@ -57,5 +56,6 @@ final class SelectableFieldValidation {
                     "must point to a field of type string, boolean or integer. Enum string fields"
                             + " and strings with formats are allowed.");
         }
+        return !place.isMissingNode();
     }
 }

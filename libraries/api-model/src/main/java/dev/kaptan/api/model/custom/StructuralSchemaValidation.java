@@ -25,8 +25,9 @@ final class StructuralSchemaValidation {
     private static final JsonNode INT_OR_STRING =
             Json.parse("[{\"type\": \"integer\"}, {\"type\": \"string\"}]");
 
+    /** {@code dependencies} has an error of its own. */
     private static final List<String> ALLOWED_IN_METADATA =
-            List.of("type", "properties", "default", "example", "externalDocs");
+            List.of("type", "properties", "default", "example", "externalDocs", "dependencies");
 
     private enum SchemaLevel {
         ROOT("must not be empty at the root"),
@@ -151,6 +152,6 @@ final class StructuralSchemaValidation {
                                 ALLOWED_IN_METADATA.contains(keyword)
                                         || UnsupportedSchemaKeywords.isEmptyReference(
                                                 metadata, keyword)
-                                        || !UnsupportedSchemaKeywords.isUsed(metadata, keyword));
+                                        || !UnsupportedSchemaKeywords.isPresent(metadata, keyword));
     }
 }

@@ -75,4 +75,9 @@ final class UnsupportedSchemaKeywords {
                 ? !value.isEmpty()
                 : value.isBoolean() ? value.booleanValue() : !value.asString("").isEmpty();
     }
+
+    /** Like {@link #isUsed}, but an empty list or map that decoding has kept counts too. */
+    static boolean isPresent(JsonNode schema, String keyword) {
+        return schema.path(keyword).isContainer() || isUsed(schema, keyword);
+    }
 }

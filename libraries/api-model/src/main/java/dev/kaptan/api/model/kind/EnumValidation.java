@@ -22,7 +22,8 @@ public final class EnumValidation {
             for (Map.Entry<String, JsonNode> entry : field.value().properties()) {
                 // A required field that is unset is the concern of the rules that know whether it
                 // may be.
-                if (!entry.getValue().equals(schema.zeroValues().get(entry.getKey()))) {
+                if (!entry.getValue().equals(schema.zeroValues().get(entry.getKey()))
+                        && !isEmptyReclaimPolicy(entry)) {
                     validate(field.get(entry.getKey()), schema.property(entry.getKey()));
                 }
             }
@@ -32,5 +33,10 @@ public final class EnumValidation {
                 && !schema.enumeration().contains(field.value())) {
             field.requireOneOf(schema.enumeration().stream().map(JsonNode::asString).toList());
         }
+    }
+
+    /** Upstream does not validate an empty {@code reclaimPolicy} of a StorageClass. */
+    private static boolean isEmptyReclaimPolicy(Map.Entry<String, JsonNode> field) {
+        return field.getKey().equals("reclaimPolicy") && field.getValue().asString("").isEmpty();
     }
 }

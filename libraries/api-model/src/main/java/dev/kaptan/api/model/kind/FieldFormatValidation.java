@@ -7,7 +7,6 @@ import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -77,10 +76,7 @@ final class FieldFormatValidation {
             case "path-segment" -> NameValidation.pathSegment(value);
             case "provisioner" -> NameValidation.qualifiedName(value);
             case "subdomain" -> NameValidation.dnsSubdomain(value);
-            case "subdomains" ->
-                    Arrays.stream(value.split("/", -1))
-                            .flatMap(part -> NameValidation.dnsSubdomain(part).stream())
-                            .toList();
+
             default -> throw new IllegalStateException("no format is named " + format);
         };
     }

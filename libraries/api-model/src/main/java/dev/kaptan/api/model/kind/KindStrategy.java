@@ -38,6 +38,11 @@ public interface KindStrategy {
      */
     default void prepareForUpdate(ObjectNode object, ObjectNode old) {}
 
+    /** Returns whether {@link #prepareForUpdate} still sees the fields of disabled features. */
+    default boolean dropsDisabledFieldsLast() {
+        return false;
+    }
+
     /** Prepares a status update by restoring the old values of everything except the status. */
     default void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {}
 
@@ -80,6 +85,11 @@ public interface KindStrategy {
 
     /** Returns the messages for the Warning headers of a successful write. */
     default List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return List.of();
+    }
+
+    /** Returns the warnings about what {@link #prepareForCreate} is going to convert. */
+    default List<String> conversionWarnings(ObjectNode object) {
         return List.of();
     }
 

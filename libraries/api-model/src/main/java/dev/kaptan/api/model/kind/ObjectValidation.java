@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Runs the defaulting and validation steps of a write for any kind: metadata, then schema, then
@@ -30,6 +29,28 @@ public final class ObjectValidation {
                     "coordination.k8s.io",
                     "node.k8s.io",
                     "policy");
+
+    /** The kinds whose {@code generateName} upstream validates only on create. */
+    private static final Set<String> KINDS_WITH_ANY_LATER_PREFIX =
+            Set.of(
+                    "CSIDriver",
+                    "CertificateSigningRequest",
+                    "CronJob",
+                    "CustomResourceDefinition",
+                    "DaemonSet",
+                    "Deployment",
+                    "Event",
+                    "HorizontalPodAutoscaler",
+                    "Lease",
+                    "PodDisruptionBudget",
+                    "PodTemplate",
+                    "PriorityClass",
+                    "ReplicaSet",
+                    "ResourceQuota",
+                    "ResourceSlice",
+                    "Service",
+                    "ServiceCIDR",
+                    "StatefulSet");
 
     private ObjectValidation() {}
 
@@ -77,7 +98,9 @@ public final class ObjectValidation {
         Field object = Field.of(json);
         ObjectMetaValidation.validateUpdate(object, Field.of(old));
         Field prefix = object.get("metadata", "generateName");
-        if (!prefix.is(Json.text(old, "metadata", "generateName"))) {
+        if (!prefix.is(Json.text(old, "metadata", "generateName"))
+                && kind.strategy().customSchema() == null
+                && !KINDS_WITH_ANY_LATER_PREFIX.contains(kind.kind())) {
             ObjectMetaValidation.validateGenerateName(prefix, kind.strategy()::validateName);
         }
         checkFinalizers(kind, object);
@@ -108,7 +131,9 @@ public final class ObjectValidation {
             Kind kind, ObjectNode json, ObjectNode old, Consumer<List<String>> warn) {
         Field object = Field.of(json);
         ObjectMetaValidation.validateUpdate(object, Field.of(old));
-        checkFinalizers(kind, object);
+        if (!kind.kind().equals("CronJob")) { // Upstream has no rules for its status updates.
+            checkFinalizers(kind, object);
+        }
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules != null) {
             report(rules.checkStatus(json, old), object, warn);
@@ -151,7 +176,7 @@ public final class ObjectValidation {
 
     /**
      * @param own the strategy's errors; each replaces the schema's error with the same message,
-     *     whose path may not be upstream's
+     *     whose path may not be upstream's, or with the same path and supported values
      */
     private static void checkSchema(
             Kind kind,
@@ -161,10 +186,11 @@ public final class ObjectValidation {
             Consumer<List<String>> warn) {
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules == null) {
-            Set<String> reported = own.stream().map(Cause::message).collect(Collectors.toSet());
+
             List<Cause> unknown =
                     enumErrors(kind, object.object()).stream()
-                            .filter(cause -> !reported.contains(cause.message()))
+                            .filter(cause ->
+                                    own.stream().noneMatch(other -> replaces(other, cause)))
                             .toList();
             object.addAll(
                     old == null || unknown.isEmpty()
@@ -173,6 +199,13 @@ public final class ObjectValidation {
         } else {
             report(rules.check(object.object(), old), object, warn);
         }
+    }
+
+    private static boolean replaces(Cause own, Cause other) {
+        String supported =
+                other.message().substring(other.message().lastIndexOf("supported values: "));
+        return own.message().equals(other.message())
+                || own.field().equals(other.field()) && own.message().endsWith(supported);
     }
 
     /** Validates an update through a subresource that has its own strategy. */

@@ -15,7 +15,20 @@ public final class EmptyFields {
 
     /** Modifies {@code object} and everything in it. */
     public static void normalize(ObjectNode object, Schema schema) {
-        addUnset(object, schema);
+        normalize(object, schema, false);
+    }
+
+    /**
+     * Like {@link #normalize}, but keeps an empty list in a field that Go always writes. It differs
+     * from null until it is stored, so its writer owns it.
+     */
+    static void normalizeDecoded(ObjectNode object, Schema schema) {
+        normalize(object, schema, true);
+    }
+
+    private static void normalize(ObjectNode object, Schema schema, boolean isDecoded) {
+        var rejected = RejectedEmptyFields.of(object, schema.definition());
+        addUnset(object, schema, isDecoded);
         var fields = object.properties().iterator();
         while (fields.hasNext()) {
             var field = fields.next();
@@ -24,30 +37,45 @@ public final class EmptyFields {
                 fields.remove();
             } else if (value.isContainer()) {
                 Schema property = schema.property(field.getKey());
-                normalizeNested(value, property == null ? schema.additionalProperties() : property);
+                normalizeNested(
+                        value,
+                        property == null ? schema.additionalProperties() : property,
+                        isDecoded);
             }
         }
+        rejected.forEach(RejectedEmptyFields.EmptyField::restore);
     }
 
     /** Storage does not tell an empty list from an unset one, so both become null. */
-    private static void addUnset(ObjectNode object, Schema schema) {
+    private static void addUnset(ObjectNode object, Schema schema, boolean isDecoded) {
         schema.zeroValues()
                 .forEach((name, zero) -> {
                     JsonNode value = object.get(name);
-                    if (value == null || value.isArray() && value.isEmpty()) {
+                    if (value == null
+                            || !isDecoded
+                                    && value.isArray()
+                                    && value.isEmpty()
+                                    && !isEmbedded(schema, name)) {
                         object.set(name, zero.deepCopy());
                     }
                 });
     }
 
-    private static void normalizeNested(JsonNode value, @Nullable Schema schema) {
+    /** Returns whether a field holds JSON of any shape, which Go does not decode. */
+    private static boolean isEmbedded(Schema schema, String field) {
+        Schema property = schema.property(field);
+        return property != null && property.definition().endsWith(".RawExtension");
+    }
+
+    private static void normalizeNested(
+            JsonNode value, @Nullable Schema schema, boolean isDecoded) {
         if (schema == null) {
             return;
         }
         if (value instanceof ObjectNode object) {
-            normalize(object, schema);
+            normalize(object, schema, isDecoded);
         } else {
-            value.forEach(element -> normalizeNested(element, schema.items()));
+            value.forEach(element -> normalizeNested(element, schema.items(), isDecoded));
         }
     }
 

@@ -30,6 +30,9 @@ public final class FieldValueCanonicalizer {
 
     private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
+    /** Upstream does not round the amounts of a RuntimeClass. */
+    private static final String OVERHEAD = "io.k8s.api.node.v1.Overhead";
+
     private FieldValueCanonicalizer() {}
 
     /**
@@ -38,7 +41,7 @@ public final class FieldValueCanonicalizer {
      */
     public static void apply(ObjectNode tree, Schema schema) {
         rewriteFields(tree, schema);
-        EmptyFields.normalize(tree, schema);
+        EmptyFields.normalizeDecoded(tree, schema);
     }
 
     private static void rewriteFields(ObjectNode tree, Schema schema) {
@@ -47,7 +50,12 @@ public final class FieldValueCanonicalizer {
             Schema child = property != null ? property : schema.additionalProperties();
             if (property == null && isResourceList(schema)) {
                 entry.setValue(resourceAmount(entry.getValue()));
-            } else if (child != null) {
+            } else if (child != null && schema.definition().equals(OVERHEAD)) {
+                entry.getValue()
+                        .properties()
+                        .forEach(each -> each.setValue(quantity(each.getValue())));
+            } else if (child != null
+                    && !(entry.getValue().isNull() && child.type() == Schema.ValueType.ARRAY)) {
                 entry.setValue(value(entry.getValue(), child));
             }
         }
@@ -60,8 +68,15 @@ public final class FieldValueCanonicalizer {
 
     /** Returns the canonical form of a ResourceList value, rounded up to milli-units. */
     private static JsonNode resourceAmount(JsonNode value) {
-        String text = value.isNull() ? "0" : quantityText(value);
-        return text(value, Quantity.parse(text).roundedToMilli().toString());
+        return text(value, parse(value).roundedToMilli().toString());
+    }
+
+    private static JsonNode quantity(JsonNode value) {
+        return text(value, parse(value).toString());
+    }
+
+    private static Quantity parse(JsonNode value) {
+        return Quantity.parse(value.isNull() ? "0" : quantityText(value));
     }
 
     private static JsonNode value(JsonNode value, Schema schema) {

@@ -59,11 +59,17 @@ public final class TableConverter {
         return definitions;
     }
 
-    /** Returns the cells of an object's row, one per column. */
+    /**
+     * Returns the cells of an object's row, one per column. As upstream, an IPAddress also has its
+     * age, which has no column.
+     */
     public static ArrayNode cells(Kind kind, ObjectNode object, Instant now) {
         ArrayNode cells = Json.array();
         for (PrinterColumn column : columns(kind)) {
             cells.add(cell(column, object, now));
+        }
+        if (kind.isTyped() && kind.kind().equals("IPAddress")) {
+            cells.add(CellFunctionRegistry.named("age").of(object, now));
         }
         return cells;
     }

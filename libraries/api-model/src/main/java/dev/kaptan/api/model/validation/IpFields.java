@@ -128,7 +128,7 @@ public final class IpFields {
 
     /** Returns the warnings for a CIDR that is ambiguous or not in canonical form. */
     public static Stream<String> cidrWarnings(Field cidr) {
-        String text = cidr.text().strip();
+        String text = cidr.text();
         IpPrefix range = IpPrefix.parseLenient(text);
         if (range == null) {
             return Stream.empty();

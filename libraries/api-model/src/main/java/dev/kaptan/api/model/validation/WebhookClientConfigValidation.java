@@ -25,7 +25,9 @@ public final class WebhookClientConfigValidation {
     private static void validateUrl(Field url) {
         URI uri;
         try {
-            uri = URI.create(url.text().endsWith("://") ? url.text() + "/" : url.text());
+            // Go reads any text without a scheme as a path.
+            String text = url.text().contains(":") ? url.text() : url.text().replace(" ", "%20");
+            uri = URI.create(text.endsWith("://") ? text + "/" : text);
         } catch (IllegalArgumentException e) {
             url.required("url must be a valid URL: " + e.getMessage() + FORMAT_HINT);
             return;

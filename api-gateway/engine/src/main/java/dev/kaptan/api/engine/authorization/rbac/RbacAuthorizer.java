@@ -39,11 +39,9 @@ public final class RbacAuthorizer implements Authorizer {
         return rules != null && rules.stream().anyMatch(rule -> rule.allows(request));
     }
 
-    /** Returns all rules that apply to a user in a namespace. */
+    /** Returns the rules that are bound to a user in a namespace. */
     public List<PolicyRule> rulesFor(User user, String namespace) {
-        return user.groups().contains(User.MASTERS_GROUP)
-                ? EVERYTHING
-                : List.copyOf(policy().held(user, namespace).rules());
+        return List.copyOf(policy().held(user, namespace).rules());
     }
 
     /** Returns all of a user's roles, across all namespaces. */

@@ -71,6 +71,11 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
      * @throws ApiException NotAcceptable if no clause can be served
      */
     public static OutputFormat negotiate(Kind kind, ApiRequest request) {
+        if (kind.isTyped()
+                && kind.kind().equals("ResourceClaim")
+                && request.info().subresource().equals("status")) {
+            return negotiateObject(request); // Upstream has no Table for this subresource.
+        }
         return negotiate(request, format -> kind.isTyped() || !format.objectInProtobuf());
     }
 

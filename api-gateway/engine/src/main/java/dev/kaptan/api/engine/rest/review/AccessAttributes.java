@@ -1,6 +1,8 @@
 package dev.kaptan.api.engine.rest.review;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.ReleaseMessages;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -34,7 +36,8 @@ record AccessAttributes(RequestInfo request, List<String> ignored) {
      * @param namespace the review's namespace; empty if it has none
      * @throws ApiException Invalid, with upstream's message
      */
-    static AccessAttributes of(ObjectNode review, String kind, String namespace) {
+    static AccessAttributes of(
+            ObjectNode review, String kind, String namespace, KubernetesRelease release) {
         ObjectNode spec = Json.ensureObject(review, "spec");
         Field root = Field.of(review);
         check(root, kind);
@@ -42,7 +45,8 @@ record AccessAttributes(RequestInfo request, List<String> ignored) {
             checkLocal(root.get("spec"), namespace);
         }
         if (root.hasErrors()) {
-            throw ApiException.invalid("authorization.k8s.io", "", "", root.causes());
+            throw ApiException.invalid(
+                    "authorization.k8s.io", "", "", ReleaseMessages.of(release, root.causes()));
         }
         return spec.path("resourceAttributes").isObject()
                 ? resource(spec.path("resourceAttributes"))

@@ -7,10 +7,12 @@ import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.rest.write.ManagedFieldsRecorder;
 import dev.kaptan.api.engine.rest.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
@@ -35,6 +37,7 @@ public final class ReviewHandler {
     private final Authorizer authorizer;
     private final RbacAuthorizer roles;
     private final TokenAuthenticator authenticator;
+    private final KubernetesRelease release;
     private final Clock clock;
 
     /**
@@ -46,7 +49,9 @@ public final class ReviewHandler {
             Authorizer authorizer,
             RbacAuthorizer roles,
             TokenAuthenticator authenticator,
+            KubernetesRelease release,
             Clock clock) {
+        this.release = release;
         this.clock = clock;
         this.authorizer = authorizer;
         this.roles = roles;
@@ -61,6 +66,7 @@ public final class ReviewHandler {
     public ApiResponse serve(ServedResource resource, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateObject(request);
         ObjectNode review = RequestBodyDecoder.object(resource.kind(), request).object();
+        ManagedFieldsRecorder.recordUnstored(resource.kind(), request, review, clock);
         ObjectNode spec = Json.ensureObject(review, "spec");
         User user = request.user();
         ObjectNode status =
@@ -92,7 +98,7 @@ public final class ReviewHandler {
     }
 
     private ObjectNode access(String kind, ApiRequest request, ObjectNode review) {
-        var requested = AccessAttributes.of(review, kind, request.info().namespace());
+        var requested = AccessAttributes.of(review, kind, request.info().namespace(), release);
         if (kind.startsWith("Local")) {
             MetadataFields.of(review).put("namespace", request.info().namespace());
         }

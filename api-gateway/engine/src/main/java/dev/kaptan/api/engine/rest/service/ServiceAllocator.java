@@ -120,7 +120,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
             return; // validation reports this
         } else if (ip.isEmpty()) {
             ip = freeAddress(pendingAllocations);
-        } else if (!IpAddress.isValid(ip)) {
+        } else if (!IpAddress.isValid(ip)
+                || !spec.path("clusterIPs").path(0).asString(ip).equals(ip)) {
             return; // validation reports this
         } else if (pendingAllocations.old.addresses().isEmpty()) {
             requireAddress(ip, pendingAllocations, request);

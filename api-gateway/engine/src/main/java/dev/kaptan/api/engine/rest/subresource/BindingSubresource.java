@@ -17,7 +17,7 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.builtin.pod.BindingStrategy;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
 
@@ -35,6 +35,7 @@ public final class BindingSubresource {
     private final SubresourceCreateAdmission admission;
     private final WritePipeline pipeline;
     private final Clock clock;
+    private final boolean copiesLabels;
 
     public BindingSubresource(
             ServedResources resources,
@@ -46,6 +47,7 @@ public final class BindingSubresource {
         this.admission = new SubresourceCreateAdmission(admission);
         this.pipeline = pipeline;
         this.clock = clock;
+        this.copiesLabels = resources.kinds().release().isAtLeast(KubernetesRelease.V1_35);
     }
 
     public ApiResponse serve(ApiRequest request) {
@@ -75,10 +77,6 @@ public final class BindingSubresource {
         if (root.hasErrors()) {
             throw ApiException.unclassified(ApiException.joined(root.causes()));
         }
-        ObjectMetaValidation.validateLabels(root.get("metadata", "labels"));
-        if (root.hasErrors()) {
-            throw ApiException.invalid("", "Binding", pod, root.causes());
-        }
     }
 
     private ObjectNode bound(WriteTarget target, ObjectNode pod, ObjectNode binding) {
@@ -90,7 +88,9 @@ public final class BindingSubresource {
                 .put("resourceVersion", Json.text(binding, "metadata", "resourceVersion"));
         Json.ensureObject(bound, "spec").put("nodeName", Json.text(binding, "target", "name"));
         copy("annotations", binding, bound);
-        copy("labels", binding, bound);
+        if (copiesLabels) {
+            copy("labels", binding, bound);
+        }
         markScheduled(bound);
         return bound;
     }

@@ -22,7 +22,10 @@ import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Subresource.ScalePaths;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -156,9 +159,22 @@ public final class ScaleSubresource {
             WriteTarget target, ScaleView view, ObjectNode old, ObjectNode scale) {
         RequestBodyDecoder.alignNamespace(scale, target);
         RequestBodyDecoder.requireName(scale, target);
+        if (!view.custom()) {
+            requireValidMetadata(scale);
+        }
         ObjectNode scaled = old.deepCopy();
         ScaleView.copyPreconditions(scale, scaled);
         view.copyReplicas(scale, scaled);
         return scaled;
+    }
+
+    private static void requireValidMetadata(ObjectNode scale) {
+        Field root = Field.of(scale);
+        ObjectMetaValidation.validateCreate(root, true, NameValidation::dnsSubdomain);
+        ObjectMetaValidation.requireQualifiedFinalizers(root);
+        if (root.hasErrors()) {
+            throw ApiException.invalid(
+                    "autoscaling", "Scale", MetadataFields.name(scale), root.causes());
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.rest.write.ManagedFieldsRecorder;
 import dev.kaptan.api.engine.rest.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
@@ -83,6 +84,8 @@ public final class TokenSubresource {
         requireSameAccount(body, account);
         DisabledFields.drop(release, requestKind.schema(), body, null);
         WriteTarget target = WriteTarget.of(serviceAccounts, request);
+        defaultLifetime(body);
+        ManagedFieldsRecorder.recordUnstored(requestKind, request, body, clock);
         applyDefaults(body);
         List<String> warnings = admission.admit(target, decoded, this::applyDefaults);
         Instant now = clock.instant();
@@ -94,12 +97,17 @@ public final class TokenSubresource {
 
     /** Defaults the token's lifetime and audiences before validating admission sees them. */
     private void applyDefaults(ObjectNode body) {
+        defaultLifetime(body);
+        ObjectNode spec = Json.ensureObject(body, "spec");
+        if (spec.path("audiences").isEmpty()) {
+            spec.putArray("audiences").add(tokens.issuer());
+        }
+    }
+
+    private static void defaultLifetime(ObjectNode body) {
         ObjectNode spec = Json.ensureObject(body, "spec");
         if (!spec.hasNonNull("expirationSeconds")) {
             spec.set("expirationSeconds", Json.number(DEFAULT_SECONDS));
-        }
-        if (spec.path("audiences").isEmpty()) {
-            spec.putArray("audiences").add(tokens.issuer());
         }
     }
 
@@ -116,7 +124,7 @@ public final class TokenSubresource {
     }
 
     private void fill(ObjectNode response, ObjectNode account, TokenClaims claims) {
-        ObjectNode metadata = response.putObject("metadata");
+        ObjectNode metadata = MetadataFields.of(response).retain("managedFields");
         metadata.put("name", MetadataFields.name(account)).put("namespace", claims.namespace());
         metadata.put("uid", MetadataFields.uid(account));
         metadata.put("creationTimestamp", MetadataFields.format(claims.issuedAt()));
@@ -198,6 +206,7 @@ public final class TokenSubresource {
                             "cannot bind token to object of type %s, Kind=%s"
                                     .formatted(
                                             Json.text(ref, "apiVersion")
+                                                    .replaceFirst(".*/.*/.*", "")
                                                     .replaceFirst("^[^/]*$", "/$0"),
                                             Json.text(ref, "kind")));
         };

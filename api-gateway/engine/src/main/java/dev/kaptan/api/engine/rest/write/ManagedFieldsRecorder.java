@@ -1,10 +1,13 @@
 package dev.kaptan.api.engine.rest.write;
 
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.apply.FieldManager;
 import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,7 +15,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 
 /** Records the owners of fields in {@code metadata.managedFields}. */
-final class ManagedFieldsRecorder {
+public final class ManagedFieldsRecorder {
 
     private ManagedFieldsRecorder() {}
 
@@ -27,6 +30,24 @@ final class ManagedFieldsRecorder {
                 new WriteInfo(
                         target.manager(), target.subresource(), resource.kind().apiVersion(), time);
         return new FieldManager(resource::convert, writer, ignored(target, writeScope));
+    }
+
+    /** Records the client as the owner of a review or TokenRequest, which is never stored. */
+    public static void recordUnstored(
+            Kind kind, ApiRequest request, ObjectNode object, Clock clock) {
+        var writer =
+                new WriteInfo(
+                        FieldManagerName.of(request),
+                        request.info().subresource(),
+                        kind.apiVersion(),
+                        MetadataFields.format(clock.instant()));
+        new FieldManager(
+                        (same, version) ->
+                                version.equals(kind.apiVersion())
+                                        ? new TypedObject(same, kind.schema())
+                                        : null,
+                        writer)
+                .update(null, object);
     }
 
     /** Returns the fields that this write must not own, because it cannot change them. */
@@ -70,12 +91,7 @@ final class ManagedFieldsRecorder {
             Json.ensureObject(tracked, "spec").remove("replicas");
         }
         manager.update(old, tracked);
-        var managedFields = MetadataFields.of(tracked).get("managedFields");
-        if (managedFields != null) {
-            MetadataFields.of(pendingWrite.object()).set("managedFields", managedFields);
-        } else {
-            MetadataFields.of(pendingWrite.object()).remove("managedFields");
-        }
+        KindStrategySupport.restoreMetadataField(pendingWrite.object(), tracked, "managedFields");
     }
 
     private static long replicas(ObjectNode object) {

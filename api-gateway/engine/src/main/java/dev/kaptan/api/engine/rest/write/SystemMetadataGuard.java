@@ -62,7 +62,9 @@ final class SystemMetadataGuard {
                 metadata.remove(field);
             }
         }
-        metadata.remove("selfLink");
+        if (!target.dryRun()) { // Upstream removes it only when it stores the object.
+            metadata.remove("selfLink");
+        }
         metadata.put("resourceVersion", Long.toString(old.revision()));
     }
 

@@ -130,11 +130,12 @@ final class WriteSteps {
         KindStrategy strategy = pendingWrite.kind().strategy();
         ObjectNode object = pendingWrite.object();
         ObjectNode old = pendingWrite.oldObject();
-        if (pendingWrite.kind().isTyped()) {
-            DisabledFields.drop(release, pendingWrite.kind().schema(), object, old);
+        if (old == null || !strategy.dropsDisabledFieldsLast()) {
+            dropDisabledFields(pendingWrite);
         }
         if (old == null) {
             PendingWrite identified = identify(pendingWrite);
+            pendingWrite.effects().warn(strategy.conversionWarnings(object));
             strategy.prepareForCreate(object);
             return identified;
         }
@@ -144,7 +145,20 @@ final class WriteSteps {
             case SUBRESOURCE -> subresource(pendingWrite).prepare(object, old);
             case AS_COMPUTED -> {}
         }
+        if (strategy.dropsDisabledFieldsLast()) {
+            dropDisabledFields(pendingWrite);
+        }
         return pendingWrite;
+    }
+
+    private void dropDisabledFields(PendingWrite pendingWrite) {
+        if (pendingWrite.kind().isTyped()) {
+            DisabledFields.drop(
+                    release,
+                    pendingWrite.kind().schema(),
+                    pendingWrite.object(),
+                    pendingWrite.oldObject());
+        }
     }
 
     private PendingWrite identify(PendingWrite pendingWrite) {

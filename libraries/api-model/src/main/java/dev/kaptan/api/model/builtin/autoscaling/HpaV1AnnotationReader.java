@@ -34,7 +34,12 @@ final class HpaV1AnnotationReader {
         ArrayNode list = Json.array();
         for (JsonNode item : written) {
             require(item.isObject(), item);
-            list.add(suffix.equals("metrics") ? metric(item) : item);
+            list.add(
+                    switch (suffix) {
+                        case "metrics" -> metric(item, "target");
+                        case "current-metrics" -> metric(item, "current");
+                        default -> item;
+                    });
         }
         return list;
     }
@@ -45,31 +50,34 @@ final class HpaV1AnnotationReader {
         }
     }
 
-    private static ObjectNode metric(JsonNode written) {
+    /**
+     * @param part {@code target} in a spec, {@code current} in a status
+     */
+    private static ObjectNode metric(JsonNode written, String part) {
         ObjectNode metric = Json.object();
         copyString(written.path("type"), "type", metric);
         for (String source : RESOURCE_SOURCES) {
             if (written.path(source).isObject()) {
-                metric.set(source, resourceSource(written.path(source)));
+                metric.set(source, resourceSource(written.path(source), part));
             }
         }
         for (String source : OTHER_SOURCES) {
             if (written.path(source).isObject()) {
-                metric.set(source, otherSource(written.path(source)));
+                metric.set(source, otherSource(written.path(source), part));
             }
         }
         return metric;
     }
 
-    private static ObjectNode resourceSource(JsonNode written) {
+    private static ObjectNode resourceSource(JsonNode written, String part) {
         ObjectNode source = Json.object();
         copyString(written.path("name"), "name", source);
         copyString(written.path("container"), "container", source);
-        source.set("target", target(written.has("target") ? written.path("target") : written));
+        source.set(part, values(written.has(part) ? written.path(part) : written, part));
         return source;
     }
 
-    private static ObjectNode otherSource(JsonNode written) {
+    private static ObjectNode otherSource(JsonNode written, String part) {
         boolean old = written.has("metricName");
         JsonNode named = written.path("metric");
         ObjectNode source = Json.object();
@@ -86,19 +94,26 @@ final class HpaV1AnnotationReader {
                 copyString(about.path(field), field, described);
             }
         }
-        source.set("target", target(old ? written : written.path("target")));
+        source.set(part, values(old ? written : written.path(part), part));
         return source;
     }
 
-    /** Builds a v2 metric target from v2 fields or from v1 fields such as {@code targetValue}. */
-    private static ObjectNode target(JsonNode written) {
+    /**
+     * Builds a v2 target or current value from v2 fields or from v1 fields such as {@code
+     * targetValue}.
+     */
+    private static ObjectNode values(JsonNode written, String part) {
         ObjectNode target = Json.object();
-        copyQuantity(either(written, "value", "targetValue"), "value", target);
-        copyQuantity(either(written, "averageValue", "targetAverageValue"), "averageValue", target);
+        copyQuantity(either(written, "value", part + "Value"), "value", target);
+        copyQuantity(
+                either(written, "averageValue", part + "AverageValue"), "averageValue", target);
         copyInteger(
-                either(written, "averageUtilization", "targetAverageUtilization"),
+                either(written, "averageUtilization", part + "AverageUtilization"),
                 "averageUtilization",
                 target);
+        if (part.equals("current")) {
+            return target;
+        }
         String type =
                 target.has("averageUtilization")
                         ? "Utilization"

@@ -44,6 +44,11 @@ record HpaV1Conversion() implements StorageConversion {
     }
 
     @Override
+    public boolean isLossy() {
+        return true;
+    }
+
+    @Override
     public ObjectNode fromStored(ObjectNode stored) {
         ObjectNode served = stored.deepCopy();
         served.put("apiVersion", "autoscaling/v1");
@@ -52,7 +57,7 @@ record HpaV1Conversion() implements StorageConversion {
         if (served.get("spec") instanceof ObjectNode spec) {
             ArrayNode others = extractCpuTarget(spec);
             if (!others.isEmpty()) {
-                annotate(served, "metrics", others);
+                annotate(served, "metrics", HpaV1AnnotationWriter.metrics(others, "target"));
             }
         }
         for (JsonNode metric : measured) {
@@ -103,7 +108,12 @@ record HpaV1Conversion() implements StorageConversion {
         if (object.get(path[0]) instanceof ObjectNode part) {
             JsonNode value = part.remove(path[1]);
             if (value != null && !value.isEmpty()) {
-                annotate(object, suffix, value);
+                annotate(
+                        object,
+                        suffix,
+                        suffix.equals("current-metrics")
+                                ? HpaV1AnnotationWriter.metrics(value, "current")
+                                : value);
             }
         }
     }

@@ -9,15 +9,13 @@ import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.PemBlock;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -143,11 +141,13 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     @Override
     public void validateStatusUpdate(Field request, Field old) {
         CsrConditionValidation.validate(request, old);
-        request.get("status", "conditions")
-                .forbiddenIf(
-                        !decisions(request.object()).equals(decisions(old.object())),
-                        "updates may not add or modify a condition of type \"Approved\" or"
-                                + " \"Denied\"");
+        for (String type : List.of("Approved", "Denied")) {
+            Field conditions = request.get("status", "conditions");
+            conditions.forbiddenIf(
+                    CsrConditionValidation.count(conditions, type)
+                            > CsrConditionValidation.count(old.get("status", "conditions"), type),
+                    "updates may not add a condition of type \"%s\"".formatted(type));
+        }
         Field before = old.get("status", "certificate");
         Field certificate = request.get("status", "certificate");
         if (!certificate.is(before.text())) {
@@ -158,24 +158,34 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     }
 
     private static void checkCertificate(Field chain) {
-        byte[] pem = Base64.getMimeDecoder().decode(chain.text());
-        try {
-            var certificates =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(pem));
-            if (certificates.isEmpty()) {
-                chain.invalid(
-                        "<certificate data>", "must contain at least one CERTIFICATE PEM block");
-            }
-        } catch (CertificateException malformed) {
-            chain.invalid("<certificate data>", String.valueOf(malformed.getMessage()));
+        String error =
+                chain.isEmpty()
+                        ? ""
+                        : certificateError(Base64.getMimeDecoder().decode(chain.text()));
+        if (!error.isEmpty()) {
+            chain.invalid("<certificate data>", error);
         }
+    }
+
+    private static String certificateError(byte[] pem) {
+        List<PemBlock> blocks = PemBlock.parseAll(new String(pem, US_ASCII));
+        for (PemBlock block : blocks) {
+            if (!block.type().equals(PemBlock.CERTIFICATE)) {
+                return "only CERTIFICATE PEM blocks are allowed, found \"%s\""
+                        .formatted(block.type());
+            } else if (block.hasHeaders()) {
+                return "no PEM block headers are permitted";
+            } else if (block.certificate() == null) {
+                return "x509: malformed certificate";
+            }
+        }
+        return blocks.isEmpty() ? "must contain at least one CERTIFICATE PEM block" : "";
     }
 
     @Override
     public void validateCreate(Field request) {
         Field spec = request.get("spec");
-        Field pem = spec.get("request").or("");
+        Field pem = spec.get("request");
         String error = check.validate(Base64.getMimeDecoder().decode(pem.text()));
         pem.invalidIf(!error.isEmpty(), error);
         checkUsages(spec.get("usages"));

@@ -54,7 +54,7 @@ final class CsrConditionValidation {
         }
     }
 
-    private static long count(Field conditions, String type) {
+    static long count(Field conditions, String type) {
         return conditions.items().stream().filter(each -> each.get("type").is(type)).count();
     }
 

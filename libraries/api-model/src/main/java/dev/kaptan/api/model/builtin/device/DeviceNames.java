@@ -6,12 +6,12 @@ import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.StringNode;
 
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Validates the names of device attributes and capacities, such as {@code example.com/model}. */
 final class DeviceNames {
     private static final int MAX_ID_LENGTH = 32;
+    private static final int MAX_POOL_LENGTH = 253;
     private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]*";
 
     private DeviceNames() {}
@@ -54,16 +54,20 @@ final class DeviceNames {
         }
     }
 
-    static List<String> pool(String name) {
-        return Stream.of(name.split("/", -1))
-                .flatMap(part -> NameValidation.dnsSubdomain(part).stream())
-                .toList();
+    /** Validates the name of a pool, which consists of DNS subdomains between slashes. */
+    static void validatePool(Field name) {
+        name.require();
+        name.limitLength(MAX_POOL_LENGTH);
+        if (!name.isEmpty()) {
+            Stream.of(name.text().split("/", -1))
+                    .forEach(part -> name.check(part, NameValidation::dnsSubdomain));
+        }
     }
 
     /** Validates the driver, pool and name that identify a device. */
     static void validateId(Field device) {
         VolumeSourceValidation.validateDriverName(device.get("driver"));
-        device.get("pool").checkRequired(DeviceNames::pool);
+        validatePool(device.get("pool"));
         device.get("device").check(NameValidation::dnsLabel);
     }
 }

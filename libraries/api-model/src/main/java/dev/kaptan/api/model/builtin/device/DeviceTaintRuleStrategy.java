@@ -18,7 +18,9 @@ public final class DeviceTaintRuleStrategy extends SpecStatusStrategy {
         if (selector.get("driver").isSet()) {
             VolumeSourceValidation.validateDriverName(selector.get("driver"));
         }
-        selector.get("pool").checkIfSet(DeviceNames::pool);
+        if (selector.has("pool")) {
+            DeviceNames.validatePool(selector.get("pool"));
+        }
         selector.get("device").checkIfSet(NameValidation::dnsLabel);
         spec.get("taint", "value").check(NameValidation::labelValue);
     }

@@ -14,6 +14,10 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
     private static final int MAX_DEVICES = 128;
     private static final int MAX_PROPERTIES = 32;
     private static final int MAX_VALUE_LENGTH = 64;
+
+    /** The longest domain, a slash and the longest identifier. */
+    private static final int MAX_NAME_LENGTH = 63 + 1 + 32;
+
     private static final Pattern VERSION =
             Pattern.compile(
                     "(0|[1-9]\\d*+)(\\.(0|[1-9]\\d*+)){2}(-[-.\\p{Alnum}]++)?(\\+[-.\\p{Alnum}]++)?");
@@ -21,6 +25,7 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
     @Override
     public void validateCreate(Field slice) {
         Field spec = slice.get("spec");
+        DeviceNames.validatePool(spec.get("pool", "name"));
         spec.get("pool", "resourceSliceCount").requirePositive();
         spec.get("pool", "generation")
                 .requireBetween(0, Long.MAX_VALUE, "must be greater than or equal to zero");
@@ -75,9 +80,9 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
                             + MAX_PROPERTIES);
         }
         maps.forEach(map ->
-                map.keys().forEach(name -> DeviceNames.validateQualified(name, map.key(name))));
+                map.keys().forEach(name -> DeviceNames.validateQualified(name, entry(map, name))));
         for (String name : device.get("attributes").keys()) {
-            Field attribute = device.get("attributes").key(name);
+            Field attribute = entry(device.get("attributes"), name);
             attribute.requiredIf(attribute.isEmpty(), "exactly one value must be specified");
             attribute.invalidIf(attribute.size() > 1, "exactly one value must be specified");
             attribute.get("string").limitLength(MAX_VALUE_LENGTH);
@@ -89,6 +94,16 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
         }
     }
 
+    /** The path of an error omits the middle of a name that is too long. */
+    private static Field entry(Field map, String name) {
+        if (name.length() <= MAX_NAME_LENGTH) {
+            return map.key(name);
+        }
+        int tail = (MAX_NAME_LENGTH - "...".length()) / 2;
+        String shown = name.substring(0, tail + 1) + "..." + name.substring(name.length() - tail);
+        return map.key(name).reportedAt(map.key(shown));
+    }
+
     @Override
     public void validateUpdate(Field slice, Field old) {
         Field spec = slice.get("spec");
@@ -96,5 +111,11 @@ public final class ResourceSliceStrategy extends GenerationStrategy {
         Stream.of("driver", "nodeName", "pool.name")
                 .map(path -> path.split("\\."))
                 .forEach(path -> spec.get(path).requireUnchanged(old.get("spec").get(path)));
+    }
+
+    /** An update that changes only disabled fields increments the generation. */
+    @Override
+    public boolean dropsDisabledFieldsLast() {
+        return true;
     }
 }

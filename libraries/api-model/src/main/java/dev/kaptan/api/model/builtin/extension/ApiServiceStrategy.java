@@ -69,8 +69,14 @@ public final class ApiServiceStrategy extends StatusStrategy {
         Field version = spec.get("version");
         Field name = apiService.get("metadata", "name").or("");
         String needed = version.text() + "." + group.text();
-        name.invalidIf(
-                !name.is(needed), "must be `spec.version+\".\"+spec.group`: \"" + needed + "\"");
+        String mismatch = "must be `spec.version+\".\"+spec.group`: \"" + needed + "\"";
+        name.invalidIf(!name.is(needed), mismatch);
+        Field prefix = apiService.get("metadata", "generateName");
+        prefix.invalidIf(
+                !prefix.isEmpty()
+                        && !prefix.is(needed)
+                        && validateName(prefix.text() + "a").isEmpty(),
+                mismatch);
         group.requiredIf(
                 group.isEmpty() && !version.is("v1"),
                 "only v1 may have an empty group and it better be legacy kube");

@@ -78,9 +78,27 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
         status.get("typeChecking", "expressionWarnings")
                 .items()
                 .forEach(warning -> {
-                    warning.get("fieldRef").require();
+                    checkFieldRef(warning.get("fieldRef"));
                     warning.get("warning").require();
                 });
         ConditionValidation.validate(status.get("conditions"));
+    }
+
+    /** Checks how the JSONPath begins, since Go's parser accepts almost anything after that. */
+    private static void checkFieldRef(Field reference) {
+        String path = reference.text().strip();
+        reference.requiredIf(path.isEmpty(), "");
+        int first = path.isEmpty() ? '.' : path.codePointAt(0);
+        if (!Character.isLetterOrDigit(first) && "_.[\"'$@+-}".indexOf(first) < 0) {
+            reference.invalid(
+                    path,
+                    "invalid JSONPath: unrecognized character in action: U+%04X '%c'"
+                            .formatted(first, first));
+        }
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.builtin.flow;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.validation.Field;
@@ -12,6 +13,7 @@ import java.util.List;
 public final class FlowSchemaStrategy extends SpecStatusStrategy {
 
     private static final long MAX_PRECEDENCE = 10_000;
+    private static final List<String> METHODS = List.of("ByNamespace", "ByUser");
 
     @Override
     public void validateCreate(Field schema) {
@@ -24,6 +26,11 @@ public final class FlowSchemaStrategy extends SpecStatusStrategy {
                 precedence.number() == 1 && !schema.get("metadata", "name").is("exempt"),
                 "only the schema named 'exempt' may have matchingPrecedence 1");
         spec.get("priorityLevelConfiguration", "name").require("must reference a priority level");
+        Field method = spec.get("distinguisherMethod");
+        Field type = method.get("type");
+        if (method.isSet() && !METHODS.contains(type.text())) {
+            type.notSupported(Json.object().put("Type", type.text()), METHODS);
+        }
         spec.get("rules").items().forEach(FlowSchemaRuleValidation::validate);
     }
 
@@ -31,6 +38,7 @@ public final class FlowSchemaStrategy extends SpecStatusStrategy {
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
         super.prepareForStatusUpdate(object, old);
         KindStrategySupport.restoreMetadata(object, old);
+        KindStrategySupport.restoreMetadataField(object, old, "generateName");
     }
 
     @Override

@@ -101,6 +101,7 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
         super.prepareForStatusUpdate(object, old);
         KindStrategySupport.restoreMetadata(object, old);
+        KindStrategySupport.restoreMetadataField(object, old, "generateName");
     }
 
     @Override

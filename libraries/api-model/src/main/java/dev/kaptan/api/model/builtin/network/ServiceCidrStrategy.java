@@ -39,10 +39,13 @@ public final class ServiceCidrStrategy extends StatusStrategy {
     /** A ServiceCIDR may become dual-stack, but its existing CIDRs are immutable. */
     @Override
     public void validateUpdate(Field range, Field old) {
-        validateCreate(range);
         Field before = old.get("spec", "cidrs");
-        range.get("spec", "cidrs")
-                .invalidIf(range.get("spec", "cidrs").size() < before.size(), "field is immutable");
+        Field cidrs = range.get("spec", "cidrs");
+        if (cidrs.size() < before.size() || cidrs.size() > 2) {
+            cidrs.invalid("field is immutable");
+            return;
+        }
+        validateCreate(range);
         for (int i = 0; i < before.size(); i++) {
             range.get("spec", "cidrs").item(i).or("").requireUnchanged(before.item(i));
         }

@@ -184,9 +184,10 @@ final class PodAnnotations {
     }
 
     /**
-     * @param isConverted whether {@link #copyAppArmorProfiles} has run
+     * @param isPod false for a template; a Pod gets its {@link #appArmorWarnings} before the
+     *     annotations are converted
      */
-    static List<String> warnings(Field pod, boolean isConverted) {
+    static List<String> warnings(Field pod, boolean isPod) {
         Field annotations = pod.get("metadata", "annotations");
         Field spec = pod.get("spec");
         var warnings = new ArrayList<String>();
@@ -198,17 +199,30 @@ final class PodAnnotations {
         warnOfSeccomp(annotations.key(POD_SECCOMP), spec, warnings);
         for (Field container : Containers.of(spec)) {
             warnOfSeccomp(annotations.key(SECCOMP + name(container)), container, warnings);
-            Field appArmor = annotations.key(APP_ARMOR + name(container));
-            if (appArmor.isSet()
-                    && (isConverted || !appArmorProfile(container).isSet())
-                    && !appArmorProfile(spec).value().equals(profile(appArmor.text()))) {
-                warnings.add(
-                        appArmor.warning(
-                                "deprecated since v1.30; use the \"appArmorProfile\" field"
-                                        + " instead"));
+            if (!isPod) {
+                warnOfAppArmor(pod, container, warnings);
             }
         }
         return warnings;
+    }
+
+    static List<String> appArmorWarnings(Field pod) {
+        var warnings = new ArrayList<String>();
+        if (!Containers.isWindows(pod.get("spec"))) {
+            Containers.of(pod.get("spec")).forEach(each -> warnOfAppArmor(pod, each, warnings));
+        }
+        return warnings;
+    }
+
+    private static void warnOfAppArmor(Field pod, Field container, List<String> warnings) {
+        Field annotation = pod.get("metadata", "annotations").key(APP_ARMOR + name(container));
+        if (annotation.isSet()
+                && !appArmorProfile(container).isSet()
+                && !appArmorProfile(pod.get("spec")).value().equals(profile(annotation.text()))) {
+            warnings.add(
+                    annotation.warning(
+                            "deprecated since v1.30; use the \"appArmorProfile\" field instead"));
+        }
     }
 
     private static void warnOfSeccomp(Field annotation, Field owner, List<String> warnings) {

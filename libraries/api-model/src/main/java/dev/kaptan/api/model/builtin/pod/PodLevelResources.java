@@ -42,7 +42,7 @@ final class PodLevelResources {
                             .filter(ResourceNames::isOvercommittable));
             addAbsent(requests, ResourceAmounts.of(limits));
         }
-        Json.ensureObject(spec, "resources").removeIf(JsonNode::isEmpty);
+        Json.ensureObject(spec, "resources").removeIf(list -> list.isObject() && list.isEmpty());
     }
 
     private static void addAbsent(ObjectNode list, ResourceAmounts amounts) {

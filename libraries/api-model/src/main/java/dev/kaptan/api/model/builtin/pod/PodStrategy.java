@@ -36,6 +36,11 @@ public final class PodStrategy implements KindStrategy {
     }
 
     @Override
+    public List<String> conversionWarnings(ObjectNode pod) {
+        return PodAnnotations.appArmorWarnings(Field.of(pod));
+    }
+
+    @Override
     public void prepareForCreate(ObjectNode pod) {
         KindStrategySupport.initGeneration(pod);
         limitGracePeriod(pod);

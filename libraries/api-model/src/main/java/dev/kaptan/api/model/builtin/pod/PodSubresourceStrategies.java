@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.builtin.pod;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
@@ -37,14 +38,16 @@ final class PodSubresourceStrategies {
         }
     }
 
-    /** Restores the old Pod's metadata, spec and status, keeping the request's resourceVersion. */
+    /**
+     * Restores the old Pod's metadata, spec and status, keeping the request's resourceVersion and
+     * managed fields.
+     */
     static void resetToOld(ObjectNode pod, ObjectNode old) {
-        var version = pod.path("metadata").path("resourceVersion").deepCopy();
+        var requested =
+                Json.ensureObject(pod, "metadata").retain("resourceVersion", "managedFields");
         KindStrategySupport.restoreField(pod, old, "metadata");
         KindStrategySupport.restoreField(pod, old, "spec");
         KindStrategySupport.restoreField(pod, old, "status");
-        if (version.isString() && pod.get("metadata") instanceof ObjectNode metadata) {
-            metadata.set("resourceVersion", version);
-        }
+        Json.ensureObject(pod, "metadata").setAll(requested);
     }
 }

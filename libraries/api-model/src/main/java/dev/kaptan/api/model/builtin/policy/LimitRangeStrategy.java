@@ -136,7 +136,11 @@ public final class LimitRangeStrategy implements KindStrategy {
             ratio.invalidIf(
                     min.isSet()
                             && max.isSet()
-                            && ratio.quantity().amount().multiply(low).compareTo(high) > 0,
+                            && ratio.quantity()
+                                            .amount()
+                                            .multiply(low.abs())
+                                            .compareTo(low.signum() < 0 ? high.negate() : high)
+                                    > 0,
                     String.format(
                             Locale.ROOT,
                             "ratio %s is greater than max/min = %f",

@@ -18,6 +18,11 @@ final class AllocatedFieldPreserver {
         if (hasClusterIp(spec) && hasClusterIp(old)) {
             List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")
                     .forEach(field -> inherit(spec, old, field));
+            if (!spec.path("clusterIP").equals(old.path("clusterIP"))
+                    && spec.path("clusterIPs").equals(old.path("clusterIPs"))) {
+                spec.putArray("clusterIPs")
+                        .add(spec.get("clusterIP")); // for a client that knows only that field
+            }
         }
         if (hasNodePorts(spec) && hasNodePorts(old)) {
             inheritNodePorts(spec, old);

@@ -194,7 +194,10 @@ public final class PersistentVolumeStrategy extends StatusStrategy {
         spec.get("nodeAffinity", "required", "nodeSelectorTerms").items().stream()
                 .flatMap(DeprecatedNodeLabels::ofExpressions)
                 .forEach(warnings::add);
-        VolumeSourceValidation.warnings(spec).forEach(warnings::add);
+        // Upstream warns of Flocker only in a Pod.
+        VolumeSourceValidation.warnings(spec)
+                .filter(each -> !each.startsWith("spec.flocker:"))
+                .forEach(warnings::add);
         return warnings;
     }
 

@@ -19,7 +19,10 @@ final class ReplicaStatusValidation {
 
     private ReplicaStatusValidation() {}
 
-    static void validate(Field status, Field old) {
+    /**
+     * @param ready how an error names {@code readyReplicas}
+     */
+    static void validate(Field status, Field old, String ready) {
         status.keys().stream()
                 .map(status::get)
                 .filter(field -> field.value().isNumber())
@@ -34,7 +37,7 @@ final class ReplicaStatusValidation {
         Field available = status.get("availableReplicas").or(0);
         available.invalidIf(
                 available.number() > status.get("readyReplicas").number(),
-                "cannot be greater than readyReplicas");
+                "cannot be greater than " + ready);
         Field collisions = status.get("collisionCount");
         Field before = old.get("collisionCount");
         collisions

@@ -105,6 +105,9 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     @Override
     public final void validateStatusUpdate(Field object, Field old) {
         Field status = object.get("status");
-        ReplicaStatusValidation.validate(status, old.get("status"));
+        ReplicaStatusValidation.validate(
+                status,
+                old.get("status"),
+                object.get("kind").is("StatefulSet") ? "status.readyReplicas" : "readyReplicas");
     }
 }
