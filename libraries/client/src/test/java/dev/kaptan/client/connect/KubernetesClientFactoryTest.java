@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.net.httpserver.HttpServer;
 
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -95,6 +96,20 @@ class KubernetesClientFactoryTest {
             sendRequest(client);
         }
         assertThat(authHeaders).startsWith("Bearer old");
+    }
+
+    @Test
+    void readsAKubeconfigAsFabric8Does() throws Exception {
+        Files.copy(file("/connect/client.crt"), directory.resolve("client.crt"));
+        Files.copy(file("/connect/client.key"), directory.resolve("client.key"));
+        var file = kubeconfig("client-certificate: client.crt, client-key: client.key", null);
+
+        var config = ClientConfigReader.read(new Credentials.Kubeconfig(file));
+
+        assertThat(config.getClientCertFile())
+                .isEqualTo(directory.resolve("client.crt").toString());
+        assertThat(config.getCurrentContext())
+                .isEqualTo(Config.fromKubeconfig(file.toFile()).getCurrentContext());
     }
 
     private static void sendRequest(KubernetesClient client) {

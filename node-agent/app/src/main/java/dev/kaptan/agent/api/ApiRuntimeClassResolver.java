@@ -3,6 +3,7 @@ package dev.kaptan.agent.api;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.reference.RuntimeClassResolver;
 
+import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -17,7 +18,7 @@ public final class ApiRuntimeClassResolver implements RuntimeClassResolver {
     @Override
     public String handler(String name) {
         try {
-            var found = client.runtimeClasses().withName(name).get();
+            RuntimeClass found = client.runtimeClasses().withName(name).get();
             if (found == null) {
                 throw PodConfigException.notFound("runtimeclass.node.k8s.io", name);
             }

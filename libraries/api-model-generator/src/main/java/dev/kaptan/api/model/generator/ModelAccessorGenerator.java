@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,8 @@ import java.util.regex.Pattern;
 
 /**
  * Writes {@code dev.kaptan.client.json.GeneratedAccessors}, through which the client's JSON codecs
- * read and write fabric8's model classes without reflection. It covers the classes that main
- * sources name, their list classes, and all types of their fields.
+ * read and write fabric8's model classes without reflection. It covers the core kinds, the classes
+ * that main sources name, their list classes, and all types of their fields.
  *
  * <p>The arguments are the root of the repository and the directory for generated sources.
  * fabric8's model must be on the class path.
@@ -43,6 +44,10 @@ public final class ModelAccessorGenerator {
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         var generator = new ModelAccessorGenerator();
         PROTOCOL.forEach(name -> generator.add(MODEL + name));
+        // fabric8 finds the path of a core kind only through its class, never through discovery.
+        registered().stream()
+                .filter(name -> name.lastIndexOf('.') < MODEL.length())
+                .forEach(generator::add);
         for (String name : namesIn(Path.of(arguments[0]).toRealPath())) {
             String model = name.replaceFirst("(Builder|Fluent)$", "");
             generator.add(model);
@@ -152,24 +157,33 @@ public final class ModelAccessorGenerator {
     private String kinds() throws IOException, ReflectiveOperationException {
         Class<?> names = Class.forName(MODEL + "HasMetadata");
         var cases = new TreeMap<String, String>();
-        String services = "META-INF/services/" + MODEL + "KubernetesResource";
-        for (var file : Collections.list(getClass().getClassLoader().getResources(services))) {
-            try (var in = file.openStream()) {
-                for (String line :
-                        new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\s+")) {
-                    Class<?> model = classes.get(line);
-                    if (model != null) {
-                        Object apiVersion =
-                                names.getMethod("getApiVersion", Class.class).invoke(null, model);
-                        Object kind = names.getMethod("getKind", Class.class).invoke(null, model);
-                        cases.put(apiVersion + "/" + kind, line);
-                    }
-                }
+        for (String name : registered()) {
+            Class<?> model = classes.get(name);
+            if (model != null) {
+                Object apiVersion =
+                        names.getMethod("getApiVersion", Class.class).invoke(null, model);
+                Object kind = names.getMethod("getKind", Class.class).invoke(null, model);
+                cases.put(apiVersion + "/" + kind, name);
             }
         }
         var source = new StringBuilder();
         cases.forEach((key, model) ->
                 source.append("case \"%s\": return %s.class;\n".formatted(key, model)));
         return source.toString();
+    }
+
+    /** Returns the names of the classes in fabric8's registry of kinds. */
+    private static List<String> registered() throws IOException {
+        var names = new ArrayList<String>();
+        String services = "META-INF/services/" + MODEL + "KubernetesResource";
+        for (var file :
+                Collections.list(
+                        ModelAccessorGenerator.class.getClassLoader().getResources(services))) {
+            try (var in = file.openStream()) {
+                names.addAll(
+                        new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+            }
+        }
+        return names;
     }
 }
