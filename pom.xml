@@ -354,6 +354,29 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <!-- Nothing logs through Log4j or evaluates Jakarta EL (ADR 93). -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-logging</artifactId>
+        <version>${spring-boot.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.logging.log4j</groupId>
+            <artifactId>log4j-to-slf4j</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-jetty-runtime</artifactId>
+        <version>${spring-boot.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.tomcat.embed</groupId>
+            <artifactId>tomcat-embed-el</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <!-- HTTP goes through the JDK's client; the unused Vert.x transport is 20 MB. -->
       <dependency>
         <groupId>io.fabric8</groupId>

@@ -12,7 +12,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x9.ECNamedCurveTable;
+import org.bouncycastle.asn1.x9.X962NamedCurves;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -164,7 +164,7 @@ public final class X509Certificates {
 
     /** Computes the public key of a P-256 private key. */
     public static PublicKey publicKeyOf(ECPrivateKey key) throws GeneralSecurityException {
-        var curve = ECNamedCurveTable.getByName("secp256r1");
+        var curve = X962NamedCurves.getByName("prime256v1");
         if (!curve.getN().equals(key.getParams().getOrder())) {
             throw new InvalidKeyException("the curve is not P-256");
         }
