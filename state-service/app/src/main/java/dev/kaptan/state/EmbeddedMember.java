@@ -33,7 +33,9 @@ public final class EmbeddedMember implements AutoCloseable {
             StartupProgress progress,
             Consumer<LocalClient> recovered) {
         try {
-            node = StateNodes.start(properties.get(), environment, scrape, progress, recovered);
+            node =
+                    StateNodes.start(
+                            properties.get(), environment, true, scrape, progress, recovered);
         } catch (RuntimeException e) {
             throw new IllegalStateException(StartupFailureMessage.describe(e), e);
         }

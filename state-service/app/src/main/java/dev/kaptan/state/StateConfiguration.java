@@ -23,7 +23,7 @@ class StateConfiguration {
     StateNode stateNode(
             StateProperties properties, Environment environment, PrometheusMeterRegistry meters) {
         return StateNodes.start(
-                properties, environment, meters::scrape, message -> {}, client -> {});
+                properties, environment, false, meters::scrape, message -> {}, client -> {});
     }
 
     /** Gives Jetty an unbounded thread pool and enables TCP keep-alive. */

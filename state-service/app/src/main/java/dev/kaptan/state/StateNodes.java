@@ -32,16 +32,21 @@ public final class StateNodes {
                         + environment.getProperty("kaptan.state.engine", StateProperties.RATIS));
     }
 
+    /**
+     * @param embedded whether the API server calls the member directly
+     */
     static StateNode start(
             StateProperties properties,
             Environment environment,
+            boolean embedded,
             Supplier<String> metrics,
             StartupProgress progress,
             Consumer<LocalClient> recovered) {
         try {
             return new StateNode(
                     engine(properties, environment, progress),
-                    StateSettingsFactory.grpc(properties),
+                    StateSettingsFactory.grpc(properties)
+                            .withLazy(embedded && properties.peerListen() == null),
                     StateSettingsFactory.retention(properties),
                     metrics,
                     recovered);

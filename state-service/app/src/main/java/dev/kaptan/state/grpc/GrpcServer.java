@@ -13,12 +13,15 @@ import io.grpc.ServerBuilder;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.NettyServerBuilder;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,7 +45,8 @@ public final class GrpcServer implements AutoCloseable {
     private final long quotaBytes;
     private final WatchService watches;
     private final RequireLeaderInterceptor requiredLeader;
-    private final Server server;
+    private final @Nullable LazyPort lazyPort;
+    private volatile @Nullable Server server;
 
     /** The default of etcd's {@code --auth-token-ttl}. */
     private static final Duration TOKEN_TTL = Duration.ofMinutes(5);
@@ -55,7 +59,7 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Starts the server.
+     * Binds the port, and starts the server now or with the first connection.
      *
      * @param metrics supplies metrics in the Prometheus text format
      * @throws IOException if the port is in use or a file is invalid
@@ -78,25 +82,49 @@ public final class GrpcServer implements AutoCloseable {
         var tokenIssuer = new TokenIssuer(store, Clock.systemUTC());
         watches = new WatchService(store, hub, authorizer, headers, executor);
         requiredLeader = new RequireLeaderInterceptor(store::leader);
-        var builder =
-                NettyServerBuilder.forAddress(settings.listen())
-                        .addStreamTracerFactory(traffic.bytes())
-                        .maxInboundMessageSize(KvService.MAX_REQUEST_BYTES + OVERHEAD_BYTES)
-                        .permitKeepAliveTime(5, TimeUnit.SECONDS)
-                        .permitKeepAliveWithoutCalls(true);
-        var kv = new KvService(store, authorizer, quota, headers, calls);
-        var leases = new LeaseService(store, lessor, authorizer, quota, headers, calls, random);
-        var queue = new LockAndElectionQueue(kv, leases, hub);
-        var services =
-                List.<BindableService>of(
-                        kv,
-                        watches,
-                        leases,
-                        new LockService(queue, kv, calls),
-                        new ElectionService(queue, kv, hub, headers, calls),
-                        new MaintenanceService(store, authorizer, quota, headers, calls),
-                        new ClusterService(store, authorizer, headers, calls, url(settings)),
-                        new AuthService(store, authorizer, tokenIssuer, headers, calls));
+        Supplier<List<BindableService>> services =
+                () -> {
+                    var kv = new KvService(store, authorizer, quota, headers, calls);
+                    var leases =
+                            new LeaseService(
+                                    store, lessor, authorizer, quota, headers, calls, random);
+                    var queue = new LockAndElectionQueue(kv, leases, hub);
+                    return List.<BindableService>of(
+                            kv,
+                            watches,
+                            leases,
+                            new LockService(queue, kv, calls),
+                            new ElectionService(queue, kv, hub, headers, calls),
+                            new MaintenanceService(store, authorizer, quota, headers, calls),
+                            new ClusterService(store, authorizer, headers, calls, url(settings)),
+                            new AuthService(store, authorizer, tokenIssuer, headers, calls));
+                };
+        LazyPort.ServerStarter starter =
+                builder -> start(builder, settings, store, services.get(), metrics);
+        lazyPort = settings.lazy() ? new LazyPort(settings.listen()) : null;
+        if (lazyPort == null) {
+            starter.start(NettyServerBuilder.forAddress(settings.listen()));
+        } else {
+            lazyPort.onFirstConnection(starter);
+        }
+
+        long interval = settings.progressInterval().toMillis();
+        timer.scheduleWithFixedDelay(tokens::removeExpired, 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(
+                watches::reportProgress, interval, interval, TimeUnit.MILLISECONDS);
+    }
+
+    private void start(
+            NettyServerBuilder builder,
+            GrpcSettings settings,
+            StateStore store,
+            List<BindableService> services,
+            Supplier<String> metrics)
+            throws IOException {
+        builder.addStreamTracerFactory(traffic.bytes())
+                .maxInboundMessageSize(KvService.MAX_REQUEST_BYTES + OVERHEAD_BYTES)
+                .permitKeepAliveTime(5, TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true);
         var credentials = CallerCredentials.interceptor(store);
         addServices(builder, services, credentials);
         var tls = settings.tls();
@@ -106,11 +134,6 @@ public final class GrpcServer implements AutoCloseable {
                         new StatusEndpoints(store, metrics),
                         executor));
         server = builder.build().start();
-
-        long interval = settings.progressInterval().toMillis();
-        timer.scheduleWithFixedDelay(tokens::removeExpired, 1, 1, TimeUnit.MINUTES);
-        timer.scheduleWithFixedDelay(
-                watches::reportProgress, interval, interval, TimeUnit.MILLISECONDS);
     }
 
     private void addServices(
@@ -149,13 +172,19 @@ public final class GrpcServer implements AutoCloseable {
 
     /** Returns the listening port, which the OS chooses if the configured port is 0. */
     public int port() {
-        return server.getPort();
+        return lazyPort == null ? Objects.requireNonNull(server).getPort() : lazyPort.port();
     }
 
     @Override
     public void close() {
-
-        close(server);
+        try (var port = lazyPort) {
+            if (port != null) {
+                port.stopWaiting();
+            }
+            if (server != null) {
+                close(server);
+            }
+        }
         executor.shutdownNow();
     }
 

@@ -12,12 +12,26 @@ import java.time.Duration;
  * @param tls null for plaintext
  * @param quotaBytes approximate heap limit for keys and history
  * @param progressInterval interval of progress notifications for idle watches that requested them
+ * @param lazy whether the server starts only with its first connection
  */
 public record GrpcSettings(
-        InetSocketAddress listen, @Nullable Tls tls, Duration progressInterval, long quotaBytes) {
+        InetSocketAddress listen,
+        @Nullable Tls tls,
+        Duration progressInterval,
+        long quotaBytes,
+        boolean lazy) {
 
     /** etcd's default quota. */
     private static final long DEFAULT_QUOTA = 2L << 30;
+
+    /** Creates settings for a server that starts at once. */
+    public GrpcSettings(
+            InetSocketAddress listen,
+            @Nullable Tls tls,
+            Duration progressInterval,
+            long quotaBytes) {
+        this(listen, tls, progressInterval, quotaBytes, false);
+    }
 
     /** Creates settings with {@link #defaultQuota}. */
     public GrpcSettings(InetSocketAddress listen, @Nullable Tls tls, Duration progressInterval) {
@@ -30,6 +44,10 @@ public record GrpcSettings(
      */
     public static long defaultQuota() {
         return Math.min(DEFAULT_QUOTA, Runtime.getRuntime().maxMemory() / 5 * 3);
+    }
+
+    public GrpcSettings withLazy(boolean value) {
+        return new GrpcSettings(listen, tls, progressInterval, quotaBytes, value);
     }
 
     /** Returns a human-readable description of the transport security. */
