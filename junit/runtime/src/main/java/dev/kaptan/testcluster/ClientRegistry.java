@@ -36,12 +36,8 @@ final class ClientRegistry {
     }
 
     private static User serviceAccount(String user) {
-        var namespace = user.split(":", -1)[2];
-        return User.of(
-                user,
-                "system:serviceaccounts",
-                "system:serviceaccounts:" + namespace,
-                User.AUTHENTICATED_GROUP);
+        var parts = user.split(":", 4);
+        return User.serviceAccount(parts[2], parts[3]);
     }
 
     /**

@@ -72,17 +72,12 @@ public record OperatorRoles(User user, List<Manifest> objects, List<PolicyRule> 
                         .filter(role -> bindings.stream().anyMatch(each -> binds(each, role)))
                         .flatMap(role -> PolicyRule.all(role.object()).stream())
                         .toList();
-        var user =
-                User.of(
-                        "system:serviceaccount:" + namespace + ":" + name,
-                        "system:serviceaccounts",
-                        "system:serviceaccounts:" + namespace,
-                        User.AUTHENTICATED_GROUP);
+
         var objects =
                 Stream.concat(roles.stream(), bindings.stream())
                         .flatMap(each -> placed(each, namespace))
                         .toList();
-        return new OperatorRoles(user, objects, rules);
+        return new OperatorRoles(User.serviceAccount(namespace, name), objects, rules);
     }
 
     private static Stream<String> serviceAccounts(Manifest binding) {

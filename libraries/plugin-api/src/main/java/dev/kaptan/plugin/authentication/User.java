@@ -46,6 +46,15 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
         return new User(name, "", List.of(groups), Map.of());
     }
 
+    /** Returns the user of a ServiceAccount, with its groups and without a UID. */
+    public static User serviceAccount(String namespace, String name) {
+        return of(
+                "system:serviceaccount:" + namespace + ":" + name,
+                "system:serviceaccounts",
+                "system:serviceaccounts:" + namespace,
+                AUTHENTICATED_GROUP);
+    }
+
     /** Returns the user of a request without credentials. */
     public static User anonymous() {
         return of(ANONYMOUS, UNAUTHENTICATED_GROUP);

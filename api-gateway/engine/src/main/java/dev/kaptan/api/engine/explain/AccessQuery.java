@@ -77,9 +77,9 @@ record AccessQuery(User user, RequestInfo request, @Nullable Kind kind) {
             return self;
         }
         var all = new ArrayList<>(groups);
-        if (name.startsWith(ACCOUNT)) {
-            String namespace = name.substring(ACCOUNT.length()).split(":", 2)[0];
-            all.addAll(List.of("system:serviceaccounts", "system:serviceaccounts:" + namespace));
+        String[] parts = name.split(":", 4);
+        if (name.startsWith(ACCOUNT) && parts.length == 4) {
+            all.addAll(User.serviceAccount(parts[2], parts[3]).groups());
         }
         if (name.equals(User.ANONYMOUS)) {
             all.add(User.UNAUTHENTICATED_GROUP);

@@ -57,11 +57,7 @@ final class CelAuthorizerVariables {
     }
 
     private static User account(String name) {
-        String namespace = name.split(":")[2];
-        return User.of(
-                name,
-                "system:serviceaccounts",
-                "system:serviceaccounts:" + namespace,
-                User.AUTHENTICATED_GROUP);
+        String[] parts = name.split(":", 4);
+        return User.serviceAccount(parts[2], parts[3]);
     }
 }

@@ -219,14 +219,8 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
         extra.put(EXTRA + "credential-id", List.of("JTI=" + claims.id()));
         putIfKnown(extra, "node", claims.node());
         putIfKnown(extra, "pod", claims.pod());
-        return new User(
-                claims.subject(),
-                claims.serviceAccount().uid(),
-                List.of(
-                        "system:serviceaccounts",
-                        "system:serviceaccounts:" + claims.namespace(),
-                        User.AUTHENTICATED_GROUP),
-                extra);
+        var account = User.serviceAccount(claims.namespace(), claims.serviceAccount().name());
+        return new User(account.name(), claims.serviceAccount().uid(), account.groups(), extra);
     }
 
     private static void putIfKnown(

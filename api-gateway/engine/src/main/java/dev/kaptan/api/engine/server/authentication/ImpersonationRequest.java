@@ -56,8 +56,7 @@ public record ImpersonationRequest(User user, List<RequestInfo> requiredPermissi
         var groups = new ArrayList<>(given);
         var parts = name.split(":", -1);
         if (given.isEmpty() && name.startsWith(SERVICE_ACCOUNT) && parts.length == 4) {
-            groups.add("system:serviceaccounts");
-            groups.add("system:serviceaccounts:" + parts[2]);
+            groups.addAll(User.serviceAccount(parts[2], parts[3]).groups());
         }
         if (name.equals(User.ANONYMOUS)) {
             if (!groups.contains(User.UNAUTHENTICATED_GROUP)) {
