@@ -1,9 +1,8 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.storage.ForwardingKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.StoreException;
-
-import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,14 +10,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /** A store that holds back watch events after {@link #hold}, which makes all caches stale. */
-final class DelayedWatchStore implements KeyValueStore {
+final class DelayedWatchStore extends ForwardingKeyValueStore {
 
-    private final KeyValueStore store;
     private volatile CountDownLatch held = new CountDownLatch(0);
     private volatile Duration delay = Duration.ZERO;
 
     DelayedWatchStore(KeyValueStore store) {
-        this.store = store;
+        super(store);
     }
 
     void hold() {
@@ -36,7 +34,7 @@ final class DelayedWatchStore implements KeyValueStore {
 
     @Override
     public AutoCloseable watch(String prefix, long startRevision, Listener listener) {
-        return store.watch(prefix, startRevision, new DelayedListener(listener));
+        return super.watch(prefix, startRevision, new DelayedListener(listener));
     }
 
     private final class DelayedListener implements Listener {
@@ -74,43 +72,8 @@ final class DelayedWatchStore implements KeyValueStore {
     }
 
     @Override
-    public @Nullable Entry get(String key) {
-        return store.get(key);
-    }
-
-    @Override
-    public RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision) {
-        return store.list(prefix, startAfter, limit, revision);
-    }
-
-    @Override
-    public long currentRevision() {
-        return store.currentRevision();
-    }
-
-    @Override
-    public WriteOutcome put(String key, byte[] value, long expectedModRevision) {
-        return store.put(key, value, expectedModRevision);
-    }
-
-    @Override
-    public WriteOutcome putExpiring(String key, byte[] value, long expected, long ttlSeconds) {
-        return store.putExpiring(key, value, expected, ttlSeconds);
-    }
-
-    @Override
-    public WriteOutcome delete(String key, long expectedModRevision) {
-        return store.delete(key, expectedModRevision);
-    }
-
-    @Override
-    public void requestProgress() {
-        store.requestProgress();
-    }
-
-    @Override
     public void close() {
         release();
-        store.close();
+        super.close();
     }
 }

@@ -1,9 +1,8 @@
 package dev.kaptan.exploration.timeline;
 
+import dev.kaptan.api.engine.storage.ForwardingKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
-
-import io.fabric8.kubernetes.api.model.gatewayapi.v1.Listener;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,19 +14,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Adds every write of a store to a timeline, with the author of the current request. */
-public final class RecordingStore implements KeyValueStore {
+public final class RecordingStore extends ForwardingKeyValueStore {
 
     /** Objects that change all the time, and the API server's own bookkeeping. */
     private static final Pattern UNRECORDED =
             Pattern.compile("/registry/(events|leases|masterleases|ranges|ipaddresses)/.*");
 
-    private final KeyValueStore store;
     private final Timeline timeline;
     private final ThreadLocal<Author> currentAuthor = new ThreadLocal<>();
     private volatile boolean recording;
 
     public RecordingStore(KeyValueStore store, Timeline timeline) {
-        this.store = store;
+        super(store);
         this.timeline = timeline;
     }
 
@@ -48,19 +46,19 @@ public final class RecordingStore implements KeyValueStore {
 
     /** Returns the current objects of all kinds. */
     public Stream<ObjectNode> objects() {
-        return store.list("/registry/", null, 0, 0).entries().stream()
+        return list("/registry/", null, 0, 0).entries().stream()
                 .filter(entry -> entry.value().length > 0 && entry.value()[0] == '{')
                 .map(entry -> Json.parseObject(entry.value()));
     }
 
     @Override
     public WriteOutcome put(String key, byte[] value, long expectedModRevision) {
-        return record(key, value, () -> store.put(key, value, expectedModRevision));
+        return record(key, value, () -> super.put(key, value, expectedModRevision));
     }
 
     @Override
     public WriteOutcome delete(String key, long expectedModRevision) {
-        return record(key, null, () -> store.delete(key, expectedModRevision));
+        return record(key, null, () -> super.delete(key, expectedModRevision));
     }
 
     private synchronized WriteOutcome record(
@@ -68,7 +66,7 @@ public final class RecordingStore implements KeyValueStore {
         if (!recording || UNRECORDED.matcher(key).matches()) {
             return write.get();
         }
-        var before = store.get(key);
+        var before = get(key);
         var outcome = write.get();
         if (outcome instanceof WriteOutcome.Done) {
             var author =
@@ -77,41 +75,5 @@ public final class RecordingStore implements KeyValueStore {
             timeline.write(author, key, before == null ? null : before.value(), after);
         }
         return outcome;
-    }
-
-    @Override
-    public WriteOutcome putExpiring(
-            String key, byte[] value, long expectedModRevision, long ttlSeconds) {
-        return store.putExpiring(key, value, expectedModRevision, ttlSeconds);
-    }
-
-    @Override
-    public @Nullable Entry get(String key) {
-        return store.get(key);
-    }
-
-    @Override
-    public RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision) {
-        return store.list(prefix, startAfter, limit, revision);
-    }
-
-    @Override
-    public long currentRevision() {
-        return store.currentRevision();
-    }
-
-    @Override
-    public AutoCloseable watch(String prefix, long startRevision, Listener listener) {
-        return store.watch(prefix, startRevision, listener);
-    }
-
-    @Override
-    public void requestProgress() {
-        store.requestProgress();
-    }
-
-    @Override
-    public void close() {
-        store.close();
     }
 }
