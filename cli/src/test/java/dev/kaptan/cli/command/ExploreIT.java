@@ -158,6 +158,21 @@ class ExploreIT {
 
         assertThat(result.all())
                 .containsSubsequence(
+                        "1. Ends the same without a fault: ",
+                        "Secret explore/ada",
+                        "--replay deterministic:create",
+                        "1 finding in");
+
+        var replayed =
+                explore(
+                        "--replay=deterministic:create",
+                        "env",
+                        "GREETING_LIVES=" + work.resolve("later-lives"),
+                        OPERATOR,
+                        "every-fourth-life");
+
+        assertThat(replayed.all())
+                .containsSubsequence(
                         "1. Ends the same without a fault: ", "Secret explore/ada", "1 finding in");
     }
 

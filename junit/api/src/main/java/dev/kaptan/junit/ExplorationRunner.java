@@ -15,7 +15,6 @@ import org.opentest4j.TestAbortedException;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Executes the runs of one {@link Exploration}, and explains those that fail. */
@@ -94,22 +93,24 @@ final class ExplorationRunner {
     }
 
     private Stream<DynamicTest> faultTests() {
-        List<InjectionPoint> points;
+        ExplorationBackend backend;
         try {
-            points = reference().injectionPoints();
+            backend = reference();
         } catch (Throwable reportedByTheFirstTest) {
             return Stream.empty();
         }
-        var all = settings.replay == null ? points : List.of(find(settings.replay, points));
-        int runs = Math.min(all.size(), settings.budget);
+        var all = backend.injectionPoints();
+        var selected =
+                settings.replay == null
+                        ? backend.injectionPoints(settings.budget)
+                        : List.of(find(settings.replay, all));
         var tests =
-                IntStream.range(0, runs)
-                        .mapToObj(i -> all.get((int) ((long) i * all.size() / runs)))
+                selected.stream()
                         .map(point ->
                                 DynamicTest.dynamicTest(point.description(), () -> inject(point)));
-        return runs == all.size()
+        return settings.replay != null || selected.size() == all.size()
                 ? tests
-                : Stream.concat(tests, Stream.of(overBudget(all.size() - runs)));
+                : Stream.concat(tests, Stream.of(overBudget(all.size() - selected.size())));
     }
 
     /** An unknown ID is still tried, because its write may occur only in some runs. */

@@ -5,6 +5,7 @@ import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.property.Outcome;
+import dev.kaptan.exploration.run.EvenSample;
 import dev.kaptan.exploration.run.Explorer;
 import dev.kaptan.exploration.run.OperatorInstance;
 import dev.kaptan.exploration.run.Problem;
@@ -71,6 +72,11 @@ final class JunitExploration implements ExplorationBackend {
         return locked(lock.writeLock(), () -> explorer.faults(scenario)).stream()
                 .map(each -> new InjectionPoint(each.id(), each.description()))
                 .toList();
+    }
+
+    @Override
+    public List<InjectionPoint> injectionPoints(int budget) {
+        return EvenSample.of(injectionPoints(), budget);
     }
 
     @Override

@@ -24,9 +24,6 @@ import java.util.regex.Pattern;
 /** Decorates the handler chain with a test's interceptors and its timeline. Thread-safe. */
 public final class ClusterGateway {
 
-    /** Ends the note about a write that left its object as it was. */
-    public static final String UNCHANGED = " changed nothing";
-
     private static final String CONTROLLER_PREFIX = "system:serviceaccount:kube-system:";
 
     /** The messages of RBAC, as opposed to those of admission. */
@@ -113,17 +110,18 @@ public final class ClusterGateway {
         try {
             var response = store.as(request.author(), () -> execute(request, server));
             if (request.changesObject() && !request.author().hasWritten()) {
-                timeline.note(request.caller().name(), request + UNCHANGED);
+                timeline.unchanged(request.caller().name(), request.toString());
             }
             return response instanceof ApiResponse.Watch watch
                     ? new ApiResponse.Watch(watch.contentType(), watches.open(request, watch))
                     : response;
         } catch (ApiException rejection) {
             if (request.isWrite() || rejection.code() == HttpURLConnection.HTTP_FORBIDDEN) {
-                timeline.note(
+                timeline.rejected(
                         request.caller().name(),
-                        "%s failed with %d: %s"
-                                .formatted(request, rejection.code(), rejection.getMessage()));
+                        request.toString(),
+                        rejection.code(),
+                        String.valueOf(rejection.getMessage()));
             }
             throw rejection;
         }

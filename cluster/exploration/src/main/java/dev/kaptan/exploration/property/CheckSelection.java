@@ -1,12 +1,13 @@
 package dev.kaptan.exploration.property;
 
+import dev.kaptan.exploration.run.EvenSample;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 
 /**
  * The checks that run.
@@ -34,25 +35,21 @@ public record CheckSelection(
      * @throws IllegalArgumentException if the check to replay is not among them
      */
     List<Check> select(List<Check> all) {
-        if (replay == null || !replay.contains(":")) {
-            int count = Math.min(all.size(), budget);
-            return IntStream.range(0, count)
-                    .mapToObj(i -> all.get((int) ((long) i * all.size() / count)))
-                    .toList();
+        return replay == null || !replay.contains(":")
+                ? EvenSample.of(all, budget)
+                : List.of(replayed(all, Check::id));
+    }
+
+    /**
+     * @throws IllegalArgumentException if none has the ID to replay
+     */
+    <T> T replayed(List<T> all, Function<T, String> id) {
+        var ids = all.stream().map(id).toList();
+        if (!ids.contains(replay)) {
+            throw new IllegalArgumentException(
+                    "there is no check %s; those of its property are:%n  %s"
+                            .formatted(replay, String.join("\n  ", ids)));
         }
-        return List.of(
-                all.stream()
-                        .filter(each -> each.id().equals(replay))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(
-                                        "there is no check %s; those of its property are:%n  %s"
-                                                .formatted(
-                                                        replay,
-                                                        all.stream()
-                                                                .map(Check::id)
-                                                                .collect(
-                                                                        Collectors.joining(
-                                                                                "\n  "))))));
+        return all.get(ids.indexOf(replay));
     }
 }

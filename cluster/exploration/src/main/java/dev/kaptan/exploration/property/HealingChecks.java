@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** An object that the operator has created comes back after someone deletes or changes it. */
 record HealingChecks(Scenarios scenarios) {
@@ -38,6 +39,19 @@ record HealingChecks(Scenarios scenarios) {
                     "Service",
                     "/spec/ports/0/targetPort");
 
+    /**
+     * What a user does to a child.
+     *
+     * @param verb starts the name of the check
+     * @param description follows the child's name in a title
+     * @param cause that of a failure which even a restart does not repair
+     */
+    private record Damage(
+            String verb,
+            String description,
+            String cause,
+            BiConsumer<UserClient, ObjectNode> action) {}
+
     List<Check> checks() {
         var children =
                 scenarios
@@ -48,37 +62,38 @@ record HealingChecks(Scenarios scenarios) {
                                         && !History.isRecord(each)
                                         && !each.kind().equals("Namespace"))
                         .objects();
+        return checks(children);
+    }
+
+    /** Of the children that share a generated name, only the first is checked. */
+    List<Check> checks(List<ObjectState> children) {
         var checks = new LinkedHashMap<String, Check>();
         for (var child : children) {
-            var name =
-                    child.kind() + "/" + child.name().replaceFirst(".*[ /]", "").replace("*", "");
-            checks.putIfAbsent(
-                    "delete:" + name,
-                    Check.of(
-                            Property.HEALS,
-                            "delete:" + name,
-                            () ->
-                                    check(
-                                            child,
-                                            "is deleted",
-                                            (user, object) -> user.delete(object))));
-            ownedField(child)
-                    .ifPresent(pointer ->
-                            checks.putIfAbsent(
-                                    "change:" + name,
-                                    Check.of(
-                                            Property.HEALS,
-                                            "change:" + name,
-                                            () ->
-                                                    check(
-                                                            child,
-                                                            "is changed at " + pointer,
-                                                            (user, object) ->
-                                                                    change(
-                                                                            user, object,
-                                                                            pointer)))));
+            for (var damage : damages(child)) {
+                var name = damage.verb() + ":" + child.name().replace(' ', '/').replace("*", "");
+                checks.putIfAbsent(
+                        name, Check.of(Property.HEALS, name, () -> check(child, damage)));
+            }
         }
         return List.copyOf(checks.values());
+    }
+
+    private static List<Damage> damages(ObjectState child) {
+        var deletion =
+                new Damage(
+                        "delete",
+                        "is deleted",
+                        "children are created only once",
+                        UserClient::delete);
+        var change =
+                ownedField(child)
+                        .map(pointer ->
+                                new Damage(
+                                        "change",
+                                        "is changed at " + pointer,
+                                        "children are never restored",
+                                        (user, object) -> change(user, object, pointer)));
+        return Stream.concat(Stream.of(deletion), change.stream()).toList();
     }
 
     private static Optional<String> ownedField(ObjectState child) {
@@ -105,8 +120,7 @@ record HealingChecks(Scenarios scenarios) {
         user.patch(object, changed.retain("spec", "data"));
     }
 
-    private Outcome check(
-            ObjectState child, String action, BiConsumer<UserClient, ObjectNode> damage) {
+    private Outcome check(ObjectState child, Damage damage) {
         var explorer = scenarios.explorer;
         var restored =
                 History.like(explorer, scenarios.main)
@@ -124,18 +138,21 @@ record HealingChecks(Scenarios scenarios) {
                 scenarios.main.then(
                         "damage",
                         run ->
-                                damage.accept(
-                                        run.user(),
-                                        run.state()
-                                                .filter(each -> each.name().equals(child.name()))
-                                                .objects()
-                                                .getFirst()
-                                                .object()),
+                                damage.action()
+                                        .accept(
+                                                run.user(),
+                                                run.state()
+                                                        .filter(each ->
+                                                                each.name().equals(child.name()))
+                                                        .objects()
+                                                        .getFirst()
+                                                        .object()),
                         goal);
         var problem = explorer.check(damaged);
         if (problem == null || problem.run().failure() != null) {
             return scenarios.outcome(
-                    "The operator fails after %s %s".formatted(child.name(), action), problem);
+                    "The operator fails after %s %s".formatted(child.name(), damage.description()),
+                    problem);
         }
         boolean unwatched =
                 explorer.reference(damaged.then("restart", SupervisedRun::restartOperator, goal))
@@ -145,18 +162,13 @@ record HealingChecks(Scenarios scenarios) {
                 "%s %s, and %s"
                         .formatted(
                                 child.name(),
-                                action,
+                                damage.description(),
                                 unwatched
                                         ? "only a restart of the operator restores it"
                                         : "not even a restart of the operator restores it");
         var outcome = scenarios.outcome(title, problem);
         return outcome instanceof Outcome.Failed failed
-                ? failed.withCause(
-                        unwatched
-                                ? "children are not watched"
-                                : action.equals("is deleted")
-                                        ? "children are created only once"
-                                        : "children are never restored")
+                ? failed.withCause(unwatched ? "children are not watched" : damage.cause())
                 : outcome;
     }
 }

@@ -2,25 +2,22 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.gateway.Caller;
-import dev.kaptan.exploration.gateway.ClusterGateway;
 import dev.kaptan.exploration.run.Goal;
 import dev.kaptan.exploration.run.RunResult;
 import dev.kaptan.exploration.run.RunSettings;
 import dev.kaptan.exploration.run.SupervisedRun;
 import dev.kaptan.exploration.state.FinalStateReader;
-import dev.kaptan.exploration.timeline.ObjectFields;
+import dev.kaptan.exploration.timeline.NewWrites;
 import dev.kaptan.exploration.timeline.TimelineEntry;
 import dev.kaptan.exploration.timeline.TimelineRenderer;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** An operator that has done its work stops writing, and does not start again after a restart. */
 final class IdleChecks {
@@ -49,14 +46,8 @@ final class IdleChecks {
     /** Returns the operator's writes after the last one that was new, by their summary. */
     private static Map<String, List<TimelineEntry>> afterwards(RunResult run) {
         var entries = run.lastStep();
-        var seen = new HashSet<String>();
-        int done =
-                IntStream.range(0, entries.size())
-                        .filter(i ->
-                                entries.get(i) instanceof TimelineEntry.Write write
-                                        && seen.add(write.summary()))
-                        .max()
-                        .orElse(0);
+        var progress = new NewWrites().among(entries);
+        int done = progress.isEmpty() ? 0 : entries.indexOf(progress.getLast());
         return entries.stream()
                 .skip(done + 1L)
                 .filter(each -> each.client().equals(Caller.OPERATOR))
@@ -86,12 +77,7 @@ final class IdleChecks {
         return new Outcome.Failed(
                 "The operator keeps writing although nothing changes",
                 details,
-                "repeats "
-                        + loops.getFirst()
-                                .getFirst()
-                                .summary()
-                                .replaceFirst("^\\w+: ", "")
-                                .replaceFirst(": .*", ""),
+                "repeats " + loops.getFirst().getFirst().action(),
                 run);
     }
 
@@ -120,13 +106,10 @@ final class IdleChecks {
                                         && !periodic.contains(each.summary()))
                         .toList();
         own.stream()
-                .map(TimelineEntry::summary)
-                .filter(each -> each.endsWith(ClusterGateway.UNCHANGED))
+                .filter(TimelineEntry.Unchanged.class::isInstance)
+                .map(each -> ((TimelineEntry.Unchanged) each).request())
                 .distinct()
-                .forEach(each ->
-                        notes.accept(
-                                each.replaceFirst("^\\w+: ", "")
-                                        .replace(ClusterGateway.UNCHANGED, "")));
+                .forEach(notes);
         var writes =
                 own.stream()
                         .filter(each ->
@@ -135,11 +118,11 @@ final class IdleChecks {
         if (writes.isEmpty()) {
             return Outcome.PASSED;
         }
-        var first = ObjectFields.describe(((TimelineEntry.Write) writes.getFirst()).object());
+        var first = ((TimelineEntry.Write) writes.getFirst()).object();
         return new Outcome.Failed(
                 "A restart of the operator changes objects that were up to date",
                 TimelineRenderer.text(writes, MIN_REPETITIONS).stripIndent(),
-                "restart changes " + first.replaceFirst("/.*", ""),
+                "restart changes " + Json.text(first, "kind"),
                 run);
     }
 

@@ -41,10 +41,8 @@ record LifecycleChecks(Scenarios scenarios) {
         if (names.stream().anyMatch(each -> each.isEmpty() || OperatorInstaller.isBuiltIn(each))) {
             return new Outcome.Skipped("not all samples are in a namespace that can be deleted");
         }
-        var known =
-                scenarios.leftovers(scenarios.explorer.reference(scenarios.delete).state()).stream()
-                        .map(Difference::location)
-                        .toList();
+        var left = scenarios.leftovers(scenarios.explorer.reference(scenarios.delete).state());
+        var known = left.stream().map(Difference::location).toList();
         Goal gone = scenarios::leftovers;
         var problem =
                 scenarios.explorer.check(
@@ -56,9 +54,7 @@ record LifecycleChecks(Scenarios scenarios) {
         if (failure != null && failure.reason() == RunFailure.Reason.EXITS) {
             return new Outcome.Skipped("the operator needs this namespace itself");
         }
-        if (problem != null
-                && known.stream()
-                        .anyMatch(each -> scenarios.isSample(each.replaceFirst(": \\w+$", "")))) {
+        if (problem != null && left.stream().anyMatch(each -> scenarios.isSample(each.object()))) {
             return new Outcome.Skipped("the samples cannot be deleted on their own either");
         }
         return scenarios.outcome(

@@ -1,6 +1,7 @@
 package dev.kaptan.exploration.property;
 
 import dev.kaptan.exploration.run.RunSettings;
+import dev.kaptan.exploration.run.Scenario;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,9 @@ public final class PropertyChecker {
     /** The heading of the notes about what was left out. */
     public static final String NOT_CHECKED = "Not checked";
 
+    /** The most runs with which a replay tries to make a step end differently. */
+    private static final int MAX_REPETITIONS = 20;
+
     private final Scenarios scenarios;
     private final RunSettings settings;
     private final CheckSelection selection;
@@ -21,6 +25,9 @@ public final class PropertyChecker {
     private final boolean generated;
     private final List<CheckResult> results = new ArrayList<>();
     private final Map<String, List<String>> notes = new LinkedHashMap<>();
+
+    /** The check or property in which each of the explorer's instabilities first occurred. */
+    private final List<String> unstableIn = new ArrayList<>();
 
     /** Is told how far the exploration has come. */
     @FunctionalInterface
@@ -115,6 +122,7 @@ public final class PropertyChecker {
     private void check(Property property, Progress progress) {
         permissions.beginCheck(property.id());
         var all = checks(property);
+        attributeInstabilities(property.id());
         var selected = selection.select(all);
         if (selection.replay() == null && selected.size() < all.size()) {
             note(
@@ -134,6 +142,7 @@ public final class PropertyChecker {
         permissions.beginCheck(check.id());
         long start = System.nanoTime();
         var outcome = check.body().get();
+        attributeInstabilities(check.id());
         return new CheckResult(
                 property,
                 check.id(),
@@ -142,24 +151,65 @@ public final class PropertyChecker {
                 Duration.ofNanos(System.nanoTime() - start));
     }
 
+    private void attributeInstabilities(String id) {
+        while (unstableIn.size() < scenarios.explorer.instabilities().size()) {
+            unstableIn.add(id);
+        }
+    }
+
+    /** A step that all properties share is replayed on its own, and any other with its check. */
+    private void judgeDeterminism() {
+        if (scenarios.firstRun().failure() == null) {
+            scenarios.explorer.faults(scenarios.main); // compares at least two runs
+            repeatReplayedStep();
+        }
+        attributeInstabilities(Property.DETERMINISTIC.id());
+        var unstable = scenarios.explorer.instabilities();
+        for (int i = 0; i < unstable.size(); i++) {
+            var scenario = unstable.get(i).run().scenario();
+            add(
+                    Property.DETERMINISTIC,
+                    scenario.name(),
+                    scenarios.shared().contains(scenario) ? idOf(scenario) : unstableIn.get(i),
+                    scenarios.outcome(
+                            "Step \"%s\" does not always end the same, although no fault is injected"
+                                    .formatted(scenario.name()),
+                            unstable.get(i)));
+        }
+        if (unstable.isEmpty()) {
+            add(Property.DETERMINISTIC, "all-runs", "", Outcome.PASSED);
+        }
+    }
+
+    private static String idOf(Scenario scenario) {
+        return Property.DETERMINISTIC.id() + ":" + scenario.name();
+    }
+
+    /** Repeats the step that the replay names until it ends differently. */
+    private void repeatReplayedStep() {
+        var replay = selection.replay();
+        if (replay == null || !replay.startsWith(Property.DETERMINISTIC.id() + ":")) {
+            return;
+        }
+        var explorer = scenarios.explorer;
+        var scenario = selection.replayed(scenarios.shared(), PropertyChecker::idOf);
+        for (int i = 0;
+                i < MAX_REPETITIONS
+                        && explorer.reference(scenario).failure() == null
+                        && !isUnstable(scenario);
+                i++) {
+            explorer.repeat(scenario);
+        }
+    }
+
+    private boolean isUnstable(Scenario scenario) {
+        return scenarios.explorer.instabilities().stream()
+                .anyMatch(each -> each.run().scenario().equals(scenario));
+    }
+
     private void judgeAllRuns() {
         if (selection.properties().contains(Property.DETERMINISTIC)) {
-            if (scenarios.firstRun().failure() == null) {
-                scenarios.explorer.faults(scenarios.main); // compares at least two runs
-            }
-            var unstable = scenarios.explorer.instabilities();
-            unstable.forEach(each ->
-                    add(
-                            Property.DETERMINISTIC,
-                            each.run().scenario().name(),
-                            "",
-                            scenarios.outcome(
-                                    "Step \"%s\" does not always end the same, although no fault is injected"
-                                            .formatted(each.run().scenario().name()),
-                                    each)));
-            if (unstable.isEmpty()) {
-                add(Property.DETERMINISTIC, "all-runs", "", Outcome.PASSED);
-            }
+            judgeDeterminism();
         }
         var rules = scenarios.manifests.roles().rules();
         if (selection.properties().contains(Property.PERMISSIONS)

@@ -78,6 +78,11 @@ public final class Scenarios {
                         this::leftovers);
     }
 
+    /** Returns the scenarios that need no planning. Their names are distinct. */
+    List<Scenario> shared() {
+        return List.of(start, main, delete);
+    }
+
     /** Returns the run that starts the operator, or if that succeeds, the first complete one. */
     public RunResult firstRun() {
         var started = explorer.reference(start);

@@ -5,6 +5,7 @@ import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.state.Difference;
 import dev.kaptan.exploration.state.FinalState;
 import dev.kaptan.exploration.state.Variation;
+import dev.kaptan.exploration.timeline.NewWrites;
 import dev.kaptan.exploration.timeline.TimelineEntry;
 
 import org.jspecify.annotations.Nullable;
@@ -92,13 +93,8 @@ public final class Explorer {
 
     private RunResult observe(Scenario scenario) {
         var run = run(scenario, null, Goal.NONE, settings.timeout());
-        var seen = new HashSet<String>();
         var times =
-                run.lastStep().stream()
-                        .filter(each ->
-                                each instanceof TimelineEntry.Write && seen.add(each.summary()))
-                        .map(TimelineEntry::time)
-                        .toList();
+                new NewWrites().among(run.lastStep()).stream().map(TimelineEntry::time).toList();
         for (int i = 1; i < times.size(); i++) {
             var pause =
                     Duration.between(times.get(i - 1), times.get(i)).plus(settings.quietPeriod());

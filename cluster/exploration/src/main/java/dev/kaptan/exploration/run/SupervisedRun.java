@@ -7,6 +7,7 @@ import dev.kaptan.exploration.state.FinalState;
 import dev.kaptan.exploration.state.FinalStateReader;
 import dev.kaptan.exploration.state.GeneratedNames;
 import dev.kaptan.exploration.state.Variation;
+import dev.kaptan.exploration.timeline.NewWrites;
 import dev.kaptan.exploration.timeline.Timeline;
 import dev.kaptan.exploration.timeline.TimelineEntry;
 
@@ -14,11 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -191,7 +190,7 @@ public final class SupervisedRun implements AutoCloseable {
     private final class Changes {
 
         private final Goal goal;
-        private final Set<String> seen = new HashSet<>();
+        private final NewWrites newWrites = new NewWrites();
         private final long from = timeline.position();
         private final long startedAt = System.nanoTime();
         private long changedAt = startedAt;
@@ -230,11 +229,7 @@ public final class SupervisedRun implements AutoCloseable {
             met = goal.unmetBy(state).isEmpty();
             boolean changed = !variation.differences(before, state).isEmpty();
             boolean novel =
-                    seen.addAll(
-                            timeline.since(Math.max(from, readPosition)).stream()
-                                    .filter(TimelineEntry.Write.class::isInstance)
-                                    .map(TimelineEntry::summary)
-                                    .toList());
+                    !newWrites.among(timeline.since(Math.max(from, readPosition))).isEmpty();
             readAt = System.nanoTime();
             changedAt = changed ? readAt : changedAt;
             progressAt = novel ? readAt : progressAt;

@@ -26,6 +26,14 @@ public final class Timeline {
         add(new TimelineEntry.Note(clock.instant(), client, text));
     }
 
+    public void unchanged(String client, String request) {
+        add(new TimelineEntry.Unchanged(clock.instant(), client, request));
+    }
+
+    public void rejected(String client, String request, int code, String message) {
+        add(new TimelineEntry.Rejected(clock.instant(), client, request, code, message));
+    }
+
     void write(Author author, String key, byte @Nullable [] before, byte @Nullable [] after) {
         author.markWritten();
         add(new TimelineEntry.Write(clock.instant(), author, key, before, after));

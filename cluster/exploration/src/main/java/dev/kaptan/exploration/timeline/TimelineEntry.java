@@ -21,15 +21,36 @@ public sealed interface TimelineEntry {
     /** Returns the name of the client or component. */
     String client();
 
-    /** Returns a line without values and generated names, which is equal for repetitions. */
-    String summary();
+    /** Returns what the client did, without values and generated names. */
+    String action();
 
-    /** A write that was rejected or changed nothing, or an injected fault. */
-    record Note(Instant time, String client, String text) implements TimelineEntry {
+    /** Returns a line that is equal for repetitions. */
+    default String summary() {
+        return client() + ": " + action();
+    }
+
+    /** An injected fault, or a start or exit of the operator. */
+    record Note(Instant time, String client, String action) implements TimelineEntry {}
+
+    /** A write that left its object as it was. */
+    record Unchanged(Instant time, String client, String request) implements TimelineEntry {
+        @Override
+        public String action() {
+            return request + " changed nothing";
+        }
+    }
+
+    /** A request that failed with an HTTP status code. */
+    record Rejected(Instant time, String client, String request, int code, String message)
+            implements TimelineEntry {
+        @Override
+        public String action() {
+            return request + " failed with " + code;
+        }
 
         @Override
         public String summary() {
-            return client + ": " + text;
+            return client + ": " + action() + ": " + message;
         }
     }
 
@@ -54,7 +75,7 @@ public sealed interface TimelineEntry {
         }
 
         @Override
-        public String summary() {
+        public String action() {
             var object = object();
             var prefix = Json.text(object, "metadata", "generateName");
             var target =
@@ -62,7 +83,7 @@ public sealed interface TimelineEntry {
                             ? ObjectFields.describe(object)
                             : Json.text(object, "kind") + " " + prefix + "*";
             var paths = before == null || after == null ? "" : " " + changes().keySet();
-            return client() + ": " + author.verb() + " " + target + paths;
+            return author.verb() + " " + target + paths;
         }
 
         /** Returns the newest state of the object. */

@@ -19,13 +19,15 @@ record TimelineRow(
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     static TimelineRow of(TimelineEntry entry) {
-        var time = TIME.format(entry.time());
+
         return switch (entry) {
-            case TimelineEntry.Note note ->
-                    new TimelineRow(time, note.client(), "note", note.text(), List.of());
+            case TimelineEntry.Note note -> note(entry, note.action());
+            case TimelineEntry.Unchanged write -> note(entry, write.action());
+            case TimelineEntry.Rejected request ->
+                    note(entry, request.action() + ": " + request.message());
             case TimelineEntry.Write write ->
                     new TimelineRow(
-                            time,
+                            TIME.format(entry.time()),
                             write.author().name(),
                             write.author().isComponent() ? "component" : "client",
                             write.author().verb()
@@ -36,6 +38,10 @@ record TimelineRow(
                                     .flatMap(each -> lines(each.getKey(), each.getValue()))
                                     .toList());
         };
+    }
+
+    private static TimelineRow note(TimelineEntry entry, String text) {
+        return new TimelineRow(TIME.format(entry.time()), entry.client(), "note", text, List.of());
     }
 
     private static Stream<String> lines(String path, TimelineEntry.FieldChange change) {

@@ -33,6 +33,9 @@ public interface ExplorationBackend extends Registration {
     /** Returns the faults that apply to the operator's writes, in order. */
     List<InjectionPoint> injectionPoints();
 
+    /** Returns an even sample of at most {@code budget} of the {@link #injectionPoints()}. */
+    List<InjectionPoint> injectionPoints(int budget);
+
     /**
      * Runs the test with one fault.
      *
