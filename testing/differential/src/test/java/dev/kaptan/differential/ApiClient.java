@@ -17,16 +17,13 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
+import javax.net.ssl.SSLContext;
+
 /** Sends requests to one API server as the cluster administrator. Thread-safe. */
 public final class ApiClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .sslContext(TlsContexts.insecure())
-                    .executor(Runnable::run)
-                    .build();
+    private final HttpClient http;
     private final String server;
     private final String token;
 
@@ -34,6 +31,16 @@ public final class ApiClient implements AutoCloseable {
      * @param token a bearer token, or empty if the server needs none
      */
     public ApiClient(String server, String token) {
+        this(server, token, TlsContexts.insecure());
+    }
+
+    ApiClient(String server, String token, SSLContext tls) {
+        http =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(tls)
+                        .executor(Runnable::run)
+                        .build();
         this.server = server;
         this.token = token;
     }

@@ -84,23 +84,40 @@ public final class UpstreamControlPlane implements AutoCloseable {
     private void startApiServer(String etcd) throws IOException, GeneralSecurityException {
         Files.writeString(
                 directory.resolve("tokens.csv"), TOKEN + ",kubernetes-admin,,system:masters\n");
-        Files.writeString(directory.resolve("sa.key"), newSigningKey());
         launch(
                 binary("kube-apiserver"),
-                List.of(
+                apiServerFlags(
+                        directory,
+                        port,
                         "--etcd-servers=" + etcd,
+                        "--cert-dir=certs",
+                        "--token-auth-file=tokens.csv"));
+        awaitReady(client);
+    }
+
+    /**
+     * Writes the signing key, and returns the flags that the recordings depend on, followed by the
+     * others. The server must run in the directory.
+     */
+    static List<String> apiServerFlags(Path directory, int port, String... others)
+            throws IOException, GeneralSecurityException {
+        Files.writeString(directory.resolve("sa.key"), newSigningKey());
+        var common =
+                Stream.of(
                         "--bind-address=127.0.0.1",
                         "--advertise-address=127.0.0.1",
                         "--endpoint-reconciler-type=none",
                         "--secure-port=" + port,
-                        "--cert-dir=certs",
-                        "--token-auth-file=tokens.csv",
                         "--authorization-mode=Node,RBAC",
                         "--allow-privileged",
                         "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
                         "--service-account-key-file=sa.key",
                         "--service-account-signing-key-file=sa.key",
-                        "--service-cluster-ip-range=10.96.0.0/16"));
+                        "--service-cluster-ip-range=10.96.0.0/16");
+        return Stream.concat(common, Stream.of(others)).toList();
+    }
+
+    static void awaitReady(ApiClient client) {
         client.awaitSuccess("/readyz");
         client.awaitSuccess("/api/v1/namespaces/default/services/kubernetes");
     }

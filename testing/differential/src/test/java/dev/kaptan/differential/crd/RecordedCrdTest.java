@@ -3,27 +3,29 @@ package dev.kaptan.differential.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.differential.AcceptedDifferences;
-import dev.kaptan.differential.KaptanControlPlane;
 import dev.kaptan.differential.Recordings;
+import dev.kaptan.differential.ReplayServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 import tools.jackson.databind.JsonNode;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs the recorded cases on Kaptan alone. */
 class RecordedCrdTest {
 
-    private static KaptanControlPlane kaptan;
+    private static ReplayServer kaptan;
 
     @BeforeAll
-    static void start() {
-        kaptan = new KaptanControlPlane();
+    static void start(@TempDir Path directory) throws Exception {
+        kaptan = ReplayServer.start(directory);
     }
 
     @AfterAll

@@ -100,6 +100,8 @@ final class ExampleSession {
             if (object.path("status") instanceof ObjectNode status && status.has("token")) {
                 status.put("token", "<token>");
             }
+            removeCertificateId(object.path("spec"));
+            removeCertificateId(object.at("/status/userInfo"));
             sortRules(object.at("/status/resourceRules"));
             sortRules(object.at("/status/nonResourceRules"));
             object.path("columnDefinitions")
@@ -107,6 +109,15 @@ final class ExampleSession {
             Json.objectsAt(object, "rows").forEach(ExampleSession::normalizeRow);
         }
         return Observation.of(outcome);
+    }
+
+    /** The recordings were made with a token, and a replay may use a client certificate. */
+    private static void removeCertificateId(JsonNode user) {
+        var extra = user.path("extra");
+        var id = extra.path("authentication.kubernetes.io/credential-id").path(0);
+        if (extra.size() == 1 && id.asString("").startsWith("X509SHA256=")) {
+            ((ObjectNode) user).remove("extra");
+        }
     }
 
     /** Upstream lists the rules of a SelfSubjectRulesReview in the random order of a Go map. */

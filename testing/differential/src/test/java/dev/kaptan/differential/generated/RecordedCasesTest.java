@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Difference;
-import dev.kaptan.differential.KaptanControlPlane;
 import dev.kaptan.differential.Recordings;
+import dev.kaptan.differential.ReplayServer;
 import dev.kaptan.gateway.TestGateway;
 
 import org.junit.jupiter.api.Tag;
@@ -19,8 +19,8 @@ import java.util.ArrayList;
 /** Replays a selection of the generated cases against upstream's recorded results. */
 class RecordedCasesTest {
     @Test
-    void kaptanHasUpstreamsResults() throws IOException {
-        try (var kaptan = new KaptanControlPlane()) {
+    void kaptanHasUpstreamsResults(@TempDir Path directory) throws Exception {
+        try (var kaptan = ReplayServer.start(directory)) {
             replay(kaptan.client());
         }
     }

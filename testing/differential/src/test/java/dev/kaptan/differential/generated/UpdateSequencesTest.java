@@ -6,6 +6,7 @@ import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.KaptanControlPlane;
 import dev.kaptan.differential.Observation;
 import dev.kaptan.differential.Recordings;
+import dev.kaptan.differential.ReplayServer;
 import dev.kaptan.differential.UpstreamControlPlane;
 
 import org.junit.jupiter.api.Tag;
@@ -59,9 +60,9 @@ class UpdateSequencesTest {
     }
 
     @Test
-    void kaptanHasUpstreamsRecordedResults() throws IOException {
+    void kaptanHasUpstreamsRecordedResults(@TempDir Path directory) throws Exception {
         var differences = new ArrayList<Difference>();
-        try (var kaptan = new KaptanControlPlane()) {
+        try (var kaptan = ReplayServer.start(directory)) {
             for (var example : examples()) {
                 new ExampleSession(kaptan.client(), example);
                 var steps =
