@@ -41,6 +41,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-node-agent</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-container-runtime</artifactId>
+    </dependency>
     <!-- The in-process benchmark loads it from the build that it measures. -->
     <dependency>
       <groupId>dev.kaptan</groupId>

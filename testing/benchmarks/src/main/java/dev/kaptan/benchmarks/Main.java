@@ -13,11 +13,13 @@ import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
 import dev.kaptan.benchmarks.servers.ExplorationBenchmark;
+import dev.kaptan.benchmarks.servers.FirstPodBenchmark;
 import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
+import dev.kaptan.benchmarks.servers.StatusBenchmark;
 import dev.kaptan.benchmarks.servers.VolumeSnapshotBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
@@ -37,6 +39,8 @@ import picocli.CommandLine.ScopeType;
             KubernetesComparisonBenchmark.class,
             LifecycleBenchmark.class,
             ScaleBenchmark.class,
+            FirstPodBenchmark.class,
+            StatusBenchmark.class,
             NodeContainerBenchmark.class,
             ComposeMemoryBenchmark.class,
             ApiServerComparisonBenchmark.class,

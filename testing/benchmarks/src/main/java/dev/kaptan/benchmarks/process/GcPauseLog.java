@@ -5,14 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The garbage collector's log of a running JVM. */
+/** The garbage collector's log of a running cluster. */
 public record GcPauseLog(Path file) {
+
+    /** Makes the native executable log its collections. It cannot be told to later. */
+    static final String NATIVE_SWITCH = "KAPTAN_GC_LOG=true";
 
     private static final Pattern PAUSE = Pattern.compile("(?m) Pause .* ([0-9.]+)ms$");
 
-    /** Makes a JVM write its log to the file from now on. */
-    public static GcPauseLog start(ProcessUsage jvm, Path file)
+    /** Returns the log of the cluster's process. On a JVM, it begins now. */
+    public static GcPauseLog start(KaptanLauncher cluster)
             throws IOException, InterruptedException {
+        var jvm = cluster.process();
+        if (!jvm.isJvm()) {
+            return new GcPauseLog(cluster.data().resolve("logs/stdout.log"));
+        }
+        var file = cluster.data().resolve("logs/gc.log");
         var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         LocalCommandRunner.run(
                 jcmd.toString(), Long.toString(jvm.pid()), "VM.log", "output=" + file, "what=gc");

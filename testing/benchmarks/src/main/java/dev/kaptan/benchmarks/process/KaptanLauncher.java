@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Runs the {@code ./kaptan} command for a benchmark's cluster.
  *
- * @param script the {@code kaptan} script of a checkout
+ * @param script the {@code kaptan} script of a checkout, or the native executable
  * @param data the cluster's data directory
  */
 public record KaptanLauncher(Path script, Path data, int port, int statePort) {
@@ -24,7 +24,7 @@ public record KaptanLauncher(Path script, Path data, int port, int statePort) {
      * @throws IllegalStateException with the command's output if it fails
      */
     public void run(String... command) throws IOException, InterruptedException {
-        var args = new ArrayList<>(List.of(script.toString()));
+        var args = new ArrayList<>(List.of("env", GcPauseLog.NATIVE_SWITCH, script.toString()));
         args.addAll(List.of(command));
         args.addAll(List.of("--data-dir=" + data, "--port=" + port, "--state-port=" + statePort));
         LocalCommandRunner.run(args);

@@ -25,6 +25,10 @@ public record ProcessUsage(long pid) {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
+    boolean isJvm() {
+        return read("comm").strip().equals("java");
+    }
+
     public ProcessUsage parent() {
         return new ProcessUsage(Long.parseLong(statAfterName()[1]));
     }

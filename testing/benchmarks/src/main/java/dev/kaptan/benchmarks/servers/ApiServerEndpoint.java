@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.internal.SSLUtils;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -20,6 +21,9 @@ record ApiServerEndpoint(int port, SSLContext tls, @Nullable String token) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /** An attempt on a closed port costs the server nothing. */
+    private static final Duration PAUSE_WHILE_CLOSED = Duration.ofMillis(5);
 
     static ApiServerEndpoint of(int port, Path kubeconfig) throws IOException {
         return of(port, kubeconfig, null);
@@ -59,7 +63,7 @@ record ApiServerEndpoint(int port, SSLContext tls, @Nullable String token) {
                 if (System.nanoTime() > end) {
                     throw notYet;
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(notYet instanceof ConnectException ? PAUSE_WHILE_CLOSED : PAUSE);
             }
         }
     }

@@ -66,7 +66,7 @@ final class ColdStartMeasurements {
             server.stop();
         }
         return AlternatingRounds.of(
-                "restart", 0, rounds, (server, _) -> restart(servers.get(server)));
+                "restart", servers.size(), 0, rounds, (server, _) -> restart(servers.get(server)));
     }
 
     BenchmarkReport measureRestart() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.kaptan.benchmarks.servers;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Files;
@@ -18,11 +19,13 @@ final class ControlPlaneOptions {
     @Option(names = "--etcd", paramLabel = "FILE", description = "An etcd binary")
     Path etcd = installed("KAPTAN_ETCD_BIN", "etcd-3.5").resolve("etcd");
 
-    @Option(names = "--port", description = "The first of 200 ports to use")
+    @Option(names = "--port", description = "The first of 300 ports to use")
     int port = 16443;
 
     @Option(names = "--rounds")
     int rounds = 1;
+
+    @Mixin final SideOptions selection = new SideOptions();
 
     private static Path installed(String variable, String name) {
         return Path.of(

@@ -4,15 +4,14 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
-import dev.kaptan.benchmarks.process.LocalCommandRunner;
+import dev.kaptan.benchmarks.servers.TargetTable.Target;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 
 /**
  * Compares the start of the programs of {@code kaptan envtest} with that of etcd and
@@ -25,50 +24,46 @@ public final class EnvtestStartupBenchmark implements Benchmark {
 
     private static final int PORT = 17443;
 
-    @Option(names = "--apiserver", required = true, paramLabel = "FILE")
-    private Path apiServer = Path.of("");
+    @Mixin private final EnvtestOptions options = new EnvtestOptions();
 
-    @Option(names = "--etcd", required = true, paramLabel = "FILE")
-    private Path etcd = Path.of("");
-
-    @Option(names = "--rounds")
+    @Option(names = "--rounds", description = "After one that warms up this JVM")
     private int rounds = 7;
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
+        var sides = options.selection.sides();
         var work = Files.createTempDirectory("kaptan-benchmark");
         var keys =
-                new KaptanLauncher(KaptanLauncher.LOCAL_SCRIPT, work.resolve("keys"), 16443, 12379);
+                new KaptanLauncher(options.selection.issuer(), work.resolve("keys"), 16443, 12379);
         try {
             keys.run("up", "--engine=simulated");
             keys.run("down");
-            var assets =
-                    Path.of(
-                            LocalCommandRunner.run(
-                                            keys.script().toString(),
-                                            "envtest",
-                                            "--directory=" + work)
-                                    .lines()
-                                    .toList()
-                                    .getLast());
-            var own = new ArrayList<Double>();
-            var upstream = new ArrayList<Double>();
-            for (int i = 0; i < rounds; i++) {
-                own.add(
-                        seconds(
-                                new UpstreamServer(
-                                        assets.resolve("kube-apiserver"),
-                                        assets.resolve("etcd"),
-                                        keys.data(),
-                                        work.resolve("run"),
-                                        PORT)));
-                upstream.add(
-                        seconds(
-                                new UpstreamServer(
-                                        apiServer, etcd, keys.data(), work.resolve("run"), PORT)));
-            }
-            return BenchmarkReport.of("", "kaptan envtest", "etcd and kube-apiserver", "times")
-                    .compare("until ready, s", own, upstream, Double::doubleValue, 2);
+            var servers =
+                    options.writeAssets(work).stream()
+                            .map(assets ->
+                                    new UpstreamServer(
+                                            assets.resolve("kube-apiserver"),
+                                            assets.resolve("etcd"),
+                                            keys.data(),
+                                            work.resolve("run"),
+                                            PORT))
+                            .toList();
+            var seconds =
+                    AlternatingRounds.of(
+                            "start",
+                            sides.size(),
+                            1,
+                            rounds,
+                            (server, _) -> seconds(servers.get(server)));
+            var table = new TargetTable(sides);
+            table.add(
+                    "envtest until ready, s",
+                    seconds,
+                    each -> each,
+                    2,
+                    Target.NONE,
+                    Target.atMost(0.1));
+            return table.report();
         } finally {
             keys.run("reset");
             DirectoryDeleter.delete(work);
@@ -78,7 +73,7 @@ public final class EnvtestStartupBenchmark implements Benchmark {
     static double seconds(UpstreamServer server) throws IOException, InterruptedException {
         long start = System.nanoTime();
         try {
-            var endpoint = server.start();
+            server.start();
             return (System.nanoTime() - start) / 1e9;
         } finally {
             server.reset();

@@ -13,17 +13,21 @@ record IdleUsage(double megabytes, double cpuPercent) {
 
     /**
      * Starts the clusters in turn, and measures each in the second period after its start. They are
-     * idle together, which halves the wait.
+     * idle together, which shortens the wait.
      */
-    static List<IdleUsage> measure(ControlPlanePair planes, Duration period)
+    static List<IdleUsage> measure(ControlPlanes planes, Duration period)
             throws IOException, InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var pending = new ArrayList<Future<IdleUsage>>();
-            for (var plane : planes.both()) {
+            for (var plane : planes.all()) {
                 plane.server().start().await("/api/v1/namespaces/default/serviceaccounts/default");
                 pending.add(threads.submit(() -> inSecondPeriod(plane.server(), period)));
             }
-            return List.of(pending.getFirst().get(), pending.getLast().get());
+            var usage = new ArrayList<IdleUsage>();
+            for (var each : pending) {
+                usage.add(each.get());
+            }
+            return usage;
         } catch (ExecutionException e) {
             throw new IOException("an idle cluster has failed", e.getCause());
         } finally {

@@ -6,14 +6,17 @@ import dev.kaptan.benchmarks.process.ProcessUsage;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * A full cluster started by {@code ./kaptan up}, with scheduler, controllers and a simulated node.
- */
-record KaptanServer(KaptanLauncher launcher) implements ServerUnderTest {
+/** A full cluster started by {@code kaptan up}, with scheduler, controllers and one node. */
+record KaptanServer(KaptanLauncher launcher, String engine) implements ServerUnderTest {
+
+    /** Describes a cluster whose node is simulated. */
+    KaptanServer(KaptanLauncher launcher) {
+        this(launcher, "simulated");
+    }
 
     @Override
     public ApiServerEndpoint start() throws IOException, InterruptedException {
-        launcher.run("up", "--engine=simulated");
+        launcher.run("up", "--engine=" + engine);
         return ApiServerEndpoint.of(launcher.port(), launcher.data().resolve("kubeconfig"));
     }
 

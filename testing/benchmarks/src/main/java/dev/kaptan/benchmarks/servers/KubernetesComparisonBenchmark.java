@@ -6,7 +6,6 @@ import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkNodes;
-import dev.kaptan.benchmarks.servers.ControlPlanePair.ControlPlane;
 
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 
@@ -16,7 +15,6 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -56,18 +54,17 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
 
     @Mixin private final ControlPlaneOptions options = new ControlPlaneOptions();
 
-    private final TargetTable table = new TargetTable("Kubernetes");
-
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        try (var planes = new ControlPlanePair(options)) {
+        var table = new TargetTable(options.selection.sides());
+        try (var planes = new ControlPlanes(options)) {
             planes.prepare(this::warmUp);
             for (var row : rows) {
                 switch (row) {
-                    case RESTART -> compareRestarts(planes);
-                    case IDLE -> compareIdleUsage(planes);
-                    case SCHEDULE -> compareScheduling(planes);
-                    case REQUESTS -> compareRequests(planes);
+                    case RESTART -> compareRestarts(planes, table);
+                    case IDLE -> compareIdleUsage(planes, table);
+                    case SCHEDULE -> compareScheduling(planes, table);
+                    case REQUESTS -> compareRequests(planes, table);
                 }
             }
         }
@@ -79,43 +76,29 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
         return RequestRates.measure(cluster, Math.ceilDiv(objects, WARM_UP_DIVISOR));
     }
 
-    private void compareRestarts(ControlPlanePair planes) throws IOException, InterruptedException {
-        for (var plane : planes.both()) {
-            secondsUntilControllersWork(plane, "first");
-        }
-        var seconds =
-                AlternatingRounds.of(
-                        "restart",
-                        0,
-                        options.rounds,
-                        (server, round) ->
-                                secondsUntilControllersWork(
-                                        planes.both().get(server), "round-" + round));
-        planes.reset();
-        table.add("Restart until controllers work, s", seconds, each -> each, 1, atMost(0.75));
+    private void compareRestarts(ControlPlanes planes, TargetTable table)
+            throws IOException, InterruptedException {
+        var seconds = planes.restarts("restart", RunningCluster::awaitControllers, (_, _) -> {});
+        table.add(
+                "Restart until controllers work, s",
+                seconds,
+                each -> each,
+                2,
+                atMost(1),
+                atMost(0.25));
     }
 
-    private static double secondsUntilControllersWork(ControlPlane plane, String name)
+    private void compareIdleUsage(ControlPlanes planes, TargetTable table)
             throws IOException, InterruptedException {
-        long begin = System.nanoTime();
-        try (var cluster = plane.start()) {
-            cluster.awaitControllers(name);
-            return RunningCluster.secondsSince(begin);
-        } finally {
-            plane.server().stop();
-        }
-    }
-
-    private void compareIdleUsage(ControlPlanePair planes)
-            throws IOException, InterruptedException {
-        var usage = new AlternatingRounds<IdleUsage>(new ArrayList<>(), new ArrayList<>());
+        var usage = AlternatingRounds.<IdleUsage>empty(planes.all().size());
         for (int round = 0; round < options.rounds; round++) {
-            var both = IdleUsage.measure(planes, Duration.ofSeconds(idleSeconds));
-            System.err.println("idle, round " + round + ": " + both);
-            usage.own().add(both.getFirst());
-            usage.other().add(both.getLast());
+            var all = IdleUsage.measure(planes, Duration.ofSeconds(idleSeconds));
+            System.err.println("idle, round " + round + ": " + all);
+            for (int server = 0; server < all.size(); server++) {
+                usage.byServer().get(server).add(all.get(server));
+            }
         }
-        table.add("Idle memory, MB", usage, IdleUsage::megabytes, 0, atMost(0.5));
+        table.add("Idle memory, MB", usage, IdleUsage::megabytes, 0, atMost(0.65), atMost(0.45));
         table.add(
                 "Idle CPU from second %d to %d, %% of a core"
                         .formatted(idleSeconds, 2 * idleSeconds),
@@ -125,7 +108,7 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
                 atMost(0.2));
     }
 
-    private void compareScheduling(ControlPlanePair planes)
+    private void compareScheduling(ControlPlanes planes, TargetTable table)
             throws IOException, InterruptedException {
         var seconds = planes.onNewClusters("schedule", this::secondsUntilBound);
         table.add(
@@ -133,7 +116,8 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
                 seconds,
                 each -> each,
                 1,
-                atMost(1 / 3.0));
+                atMost(1 / 3.0),
+                atMost(0.3));
     }
 
     /** The Nodes do not run the Pods. */
@@ -164,11 +148,12 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
                 && cluster.isEmpty(PODS + "?fieldSelector=spec.nodeName%3D");
     }
 
-    private void compareRequests(ControlPlanePair planes) throws IOException, InterruptedException {
+    private void compareRequests(ControlPlanes planes, TargetTable table)
+            throws IOException, InterruptedException {
         var rates =
                 planes.onNewClusters("requests", cluster -> RequestRates.measure(cluster, objects));
         table.add("Creates per second", rates, RequestRates::create, 0, atLeast(2));
-        table.add("Gets per second", rates, RequestRates::get, 0, atLeast(4));
+        table.add("Gets per second", rates, RequestRates::get, 0, atLeast(4), atLeast(2.5));
         table.add("Patches per second", rates, RequestRates::patch, 0, atLeast(3));
         table.add(
                 "Lists of %d per second".formatted(objects),

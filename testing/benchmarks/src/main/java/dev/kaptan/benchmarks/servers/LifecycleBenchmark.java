@@ -8,7 +8,7 @@ import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
 import dev.kaptan.benchmarks.servers.ColdStartMeasurements.RestartResult;
-import dev.kaptan.benchmarks.servers.ControlPlanePair.ControlPlane;
+import dev.kaptan.benchmarks.servers.ControlPlanes.ControlPlane;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +60,8 @@ public final class LifecycleBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        var table = new TargetTable("Kubernetes");
-        try (var planes = new ControlPlanePair(options)) {
+        var table = new TargetTable(options.selection.sides());
+        try (var planes = new ControlPlanes(options)) {
             planes.prepare(cluster -> RequestRates.measure(cluster, RequestRates.CLIENTS));
             for (var row : rows) {
                 switch (row) {
@@ -74,9 +74,9 @@ public final class LifecycleBenchmark implements Benchmark {
         return table.report();
     }
 
-    private void compareRestarts(ControlPlanePair planes, TargetTable table)
+    private void compareRestarts(ControlPlanes planes, TargetTable table)
             throws IOException, InterruptedException {
-        var servers = planes.both().stream().map(ControlPlane::server).toList();
+        var servers = planes.all().stream().map(ControlPlane::server).toList();
         var restarts =
                 new ColdStartMeasurements(servers, options.rounds, RequestRates.CLIENTS, objects)
                         .restarts();
@@ -89,7 +89,7 @@ public final class LifecycleBenchmark implements Benchmark {
                 atMost(1.5));
     }
 
-    private void compareNamespaceDeletion(ControlPlanePair planes, TargetTable table)
+    private void compareNamespaceDeletion(ControlPlanes planes, TargetTable table)
             throws IOException, InterruptedException {
         var seconds = planes.onNewClusters("namespaces", this::secondsUntilDeleted);
         table.add(
@@ -154,7 +154,7 @@ public final class LifecycleBenchmark implements Benchmark {
     private double secondsToLoad(Path script, Path directory)
             throws IOException, InterruptedException {
         var data = directory.resolve("snapshot-" + System.nanoTime());
-        return ControlPlanePair.kaptan(script, data, options.port)
+        return ControlPlanes.kaptan(script, data, options.port, "simulated")
                 .measure(cluster -> {
                     cluster.awaitControllers("saved");
                     snapshot(script, "save", data);

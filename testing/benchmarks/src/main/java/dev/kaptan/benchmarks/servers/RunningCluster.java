@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 final class RunningCluster implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final String ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/default";
     private static final String BINDING =
             """
@@ -112,7 +112,7 @@ final class RunningCluster implements AutoCloseable {
         endpoint.await("/api/v1/namespaces/" + name + "/serviceaccounts/default");
     }
 
-    private void post(String path, String body) {
+    void post(String path, String body) {
         if (client.raw(path, "POST", body) == null) {
             throw new IllegalStateException(path + " was not found");
         }

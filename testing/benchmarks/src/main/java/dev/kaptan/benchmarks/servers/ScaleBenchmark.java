@@ -5,6 +5,7 @@ import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkNodes;
 import dev.kaptan.benchmarks.process.GcPauseLog;
+import dev.kaptan.benchmarks.servers.TargetTable.Target;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,9 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Measures how time, memory and latency grow with the number of Pods, on new clusters. */
@@ -29,6 +30,7 @@ public final class ScaleBenchmark implements Benchmark {
     private static final int PODS_PER_NODE = 30;
     private static final int PODS_PER_DEPLOYMENT = 100;
     private static final int PODS_PER_NAMESPACE = 3000;
+    private static final int WARM_UP_PODS = 100;
     private static final String TIME = "Until all Pods are ready, s";
     private static final String MEMORY = "Resident memory, MB";
 
@@ -48,65 +50,62 @@ public final class ScaleBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        var report =
-                BenchmarkReport.of(
-                        "Pods",
-                        "Nodes",
-                        TIME,
-                        MEMORY,
-                        "Memory ratio (target: 0.5)",
-                        "p99, ms (target: 1000)",
-                        "Longest GC pause, ms (target: 500)");
+        var sides = options.selection.sides();
+        var table = new TargetTable(sides);
         var results = new ArrayList<AlternatingRounds<Result>>();
-        try (var planes = new ControlPlanePair(options)) {
+        try (var planes = new ControlPlanes(options)) {
             planes.prepare(cluster ->
-                    measure(cluster, sizes.getFirst(), Duration.ofSeconds(1), planes.directory()));
+                    measure(
+                            cluster,
+                            Math.min(sizes.getFirst(), WARM_UP_PODS),
+                            Duration.ofSeconds(1)));
             for (int pods : sizes) {
                 var rounds =
                         planes.onNewClusters(
                                 pods + " Pods",
                                 cluster ->
-                                        measure(
-                                                cluster,
-                                                pods,
-                                                Duration.ofSeconds(churnSeconds),
-                                                planes.directory()));
+                                        measure(cluster, pods, Duration.ofSeconds(churnSeconds)));
                 results.add(rounds);
+                var size = "%d Pods on %d Nodes: ".formatted(pods, nodesFor(pods));
+                table.add(size + "until all are ready, s", rounds, Result::seconds, 1, Target.NONE);
+                table.add(
+                        size + "resident memory, MB",
+                        rounds,
+                        Result::megabytes,
+                        0,
+                        Target.atMost(0.5));
+                table.add(
+                        size + "p99, ms (target: 1000)", rounds, Result::p99Millis, 0, Target.NONE);
+                writePlot(sides, results);
+            }
+        }
+        table.report().addTable(pauses(sides, results));
+        return table.report();
+    }
+
+    private BenchmarkReport pauses(List<Side> sides, List<AlternatingRounds<Result>> results) {
+        var report = BenchmarkReport.of("Form", "Pods", "Longest GC pause, ms (target: 500)");
+        for (int side = 0; side < sides.size() && sides.get(side) != Side.KUBERNETES; side++) {
+            for (int size = 0; size < sizes.size(); size++) {
+                var rounds = results.get(size).byServer().get(side);
                 report.row(
-                        pods,
-                        nodesFor(pods),
-                        both(rounds, Result::seconds, 1),
-                        both(rounds, Result::megabytes, 0),
-                        rounds.ratio(Result::megabytes),
-                        both(rounds, Result::p99Millis, 0),
-                        MeasurementSample.of(rounds.own(), Result::pauseMillis).summary(0));
-                writePlot(results);
+                        sides.get(side).title(),
+                        sizes.get(size),
+                        MeasurementSample.of(rounds, Result::pauseMillis).summary(0));
             }
         }
         return report;
-    }
-
-    private static String both(
-            AlternatingRounds<Result> rounds, ToDoubleFunction<Result> metric, int decimals) {
-        return "%s (Kubernetes: %s)"
-                .formatted(
-                        MeasurementSample.of(rounds.own(), metric).summary(decimals),
-                        MeasurementSample.of(rounds.other(), metric).summary(decimals));
     }
 
     private static int nodesFor(int pods) {
         return Math.ceilDiv(pods, PODS_PER_NODE);
     }
 
-    private static Result measure(RunningCluster cluster, int pods, Duration churn, Path directory)
+    private static Result measure(RunningCluster cluster, int pods, Duration churn)
             throws IOException, InterruptedException {
         var server = cluster.server();
         var pauses =
-                server instanceof KaptanServer(var launcher)
-                        ? GcPauseLog.start(
-                                launcher.process(),
-                                directory.resolve("gc-" + System.nanoTime() + ".log"))
-                        : null;
+                server instanceof KaptanServer kaptan ? GcPauseLog.start(kaptan.launcher()) : null;
         try (var _ = new KubeletStubs(cluster, BenchmarkNodes.names(nodesFor(pods)))) {
             var nodes = BenchmarkNodes.registered(cluster.client(), nodesFor(pods));
             nodes.stop();
@@ -149,24 +148,30 @@ public final class ScaleBenchmark implements Benchmark {
                 .sum();
     }
 
-    private void writePlot(List<AlternatingRounds<Result>> results) throws IOException {
+    private void writePlot(List<Side> sides, List<AlternatingRounds<Result>> results)
+            throws IOException {
         var panels =
                 List.of(
-                        panel(TIME, results, Result::seconds),
-                        panel(MEMORY, results, Result::megabytes));
+                        panel(TIME, sides, results, Result::seconds),
+                        panel(MEMORY, sides, results, Result::megabytes));
         Files.createDirectories(plot.toAbsolutePath().getParent());
         Files.writeString(plot, new ScalePlot(sizes.subList(0, results.size()), panels).svg());
     }
 
     private static ScalePlot.Panel panel(
             String title,
+            List<Side> sides,
             List<AlternatingRounds<Result>> results,
             ToDoubleFunction<Result> metric) {
-        Function<List<Result>, Double> median =
-                rounds -> MeasurementSample.of(rounds, metric).median();
-        return new ScalePlot.Panel(
-                title,
-                results.stream().map(AlternatingRounds::own).map(median).toList(),
-                results.stream().map(AlternatingRounds::other).map(median).toList());
+        var medians = new EnumMap<Side, List<Double>>(Side.class);
+        for (var side : sides) {
+            medians.put(
+                    side,
+                    results.stream()
+                            .map(rounds -> rounds.byServer().get(sides.indexOf(side)))
+                            .map(rounds -> MeasurementSample.of(rounds, metric).median())
+                            .toList());
+        }
+        return new ScalePlot.Panel(title, medians);
     }
 }

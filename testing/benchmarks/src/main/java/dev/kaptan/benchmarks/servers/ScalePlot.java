@@ -3,6 +3,8 @@ package dev.kaptan.benchmarks.servers;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,14 +16,16 @@ record ScalePlot(List<Integer> pods, List<Panel> panels) {
     private static final int HEIGHT = 220;
     private static final int MARGIN = 55;
     private static final int GRID_LINES = 4;
+    private static final int LINE_HEIGHT = 18;
 
     /** One chart, with a value of each control plane per Pod count. */
-    record Panel(String title, List<Double> kaptan, List<Double> kubernetes) {
+    record Panel(String title, Map<Side, List<Double>> values) {
 
         /** Returns a round number above all values. */
         double top() {
             double step =
-                    Math.max(Collections.max(kaptan), Collections.max(kubernetes)) / GRID_LINES;
+                    Collections.max(values.values().stream().flatMap(List::stream).toList())
+                            / GRID_LINES;
             double magnitude = Math.pow(10, Math.max(0, Math.floor(Math.log10(step))));
             return GRID_LINES * magnitude * Math.max(1, Math.ceil(step / magnitude));
         }
@@ -60,10 +64,27 @@ record ScalePlot(List<Integer> pods, List<Panel> panels) {
         }
         pods.forEach(
                 count -> svg.append(label(x(count), HEIGHT + 18, "middle", format("%,d", count))));
-        return svg.append(label(WIDTH / 2.0, HEIGHT + 38, "middle", "Pods"))
-                .append(series("Kubernetes", "#d55e00", 18, panel.kubernetes(), y))
-                .append(series("Kaptan", "#0072b2", 36, panel.kaptan(), y))
-                .toString();
+        svg.append(label(WIDTH / 2.0, HEIGHT + 38, "middle", "Pods"));
+        int legendY = 0;
+        for (var line : new TreeMap<>(panel.values()).entrySet()) {
+            legendY += LINE_HEIGHT;
+            svg.append(
+                    series(
+                            line.getKey().title(),
+                            color(line.getKey()),
+                            legendY,
+                            line.getValue(),
+                            y));
+        }
+        return svg.toString();
+    }
+
+    private static String color(Side side) {
+        return switch (side) {
+            case JVM -> "#0072b2";
+            case NATIVE -> "#009e73";
+            case KUBERNETES -> "#d55e00";
+        };
     }
 
     private String series(

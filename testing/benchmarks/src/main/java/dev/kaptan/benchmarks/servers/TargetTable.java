@@ -3,6 +3,8 @@ package dev.kaptan.benchmarks.servers;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
@@ -11,6 +13,8 @@ final class TargetTable {
 
     /** A bound on Kaptan's result divided by the other server's. */
     record Target(double ratio, boolean isUpperBound) {
+
+        static final Target NONE = atLeast(0);
 
         static Target atMost(double ratio) {
             return new Target(ratio, true);
@@ -21,6 +25,9 @@ final class TargetTable {
         }
 
         String verdict(double measured) {
+            if (equals(NONE)) {
+                return "";
+            }
             boolean met = isUpperBound ? measured <= ratio : measured >= ratio;
             return String.format(
                     Locale.ROOT,
@@ -31,10 +38,25 @@ final class TargetTable {
         }
     }
 
+    private final List<Side> sides;
     private final BenchmarkReport report;
 
+    /** Compares this checkout with one other server. */
     TargetTable(String other) {
-        report = BenchmarkReport.of("Measurement", other, "Kaptan", "Ratio", "Target");
+        this(List.of(Side.JVM, Side.KUBERNETES), other);
+    }
+
+    /** Compares each side with the last one. A single side has no ratio. */
+    TargetTable(List<Side> sides) {
+        this(sides, sides.getLast().title());
+    }
+
+    private TargetTable(List<Side> sides, String other) {
+        this.sides = sides;
+        var columns = new ArrayList<>(List.of("Measurement", other));
+        sides.subList(0, sides.size() - 1)
+                .forEach(side -> columns.addAll(List.of(side.title(), "Ratio", "Target")));
+        report = BenchmarkReport.of(columns.toArray(String[]::new));
     }
 
     <T> void add(
@@ -43,13 +65,32 @@ final class TargetTable {
             ToDoubleFunction<T> metric,
             int decimals,
             Target target) {
-        var ratios = MeasurementSample.ratio(rounds.own(), rounds.other(), metric);
-        report.row(
-                what,
-                MeasurementSample.of(rounds.other(), metric).summary(decimals),
-                MeasurementSample.of(rounds.own(), metric).summary(decimals),
-                ratios.summary(),
-                target.verdict(ratios.ofMedians()));
+        add(what, rounds, metric, decimals, target, target);
+    }
+
+    /** Adds a row with a target for each of Kaptan's two forms. */
+    <T> void add(
+            String what,
+            AlternatingRounds<T> rounds,
+            ToDoubleFunction<T> metric,
+            int decimals,
+            Target onJvm,
+            Target ofNative) {
+        var cells =
+                new ArrayList<>(
+                        List.of(
+                                what,
+                                MeasurementSample.of(rounds.other(), metric).summary(decimals)));
+        for (int i = 0; i < sides.size() - 1; i++) {
+            var own = rounds.byServer().get(i);
+            var ratios = MeasurementSample.ratio(own, rounds.other(), metric);
+            var target = sides.get(i) == Side.NATIVE ? ofNative : onJvm;
+            cells.add(MeasurementSample.of(own, metric).summary(decimals));
+            cells.add(ratios.summary());
+            // A target of the JVM form is never a ratio to the native one.
+            cells.add(sides.getLast() == Side.NATIVE ? "" : target.verdict(ratios.ofMedians()));
+        }
+        report.row(cells.toArray());
     }
 
     BenchmarkReport report() {

@@ -75,6 +75,10 @@ final class UpstreamServer implements ServerUnderTest {
         return endpoint;
     }
 
+    Path directory() {
+        return directory;
+    }
+
     /** Starts a program that stops with the server. */
     void launch(Path program, String... options) throws IOException {
         var args = new ArrayList<>(List.of(program.toString()));

@@ -24,4 +24,18 @@ class GcPauseLogTest {
 
         assertThat(new GcPauseLog(log).longestMillis()).isEqualTo(12.5);
     }
+
+    @Test
+    void readsTheNativeExecutablesOutput(@TempDir Path directory) throws IOException {
+        var log =
+                Files.writeString(
+                        directory.resolve("stdout.log"),
+                        """
+                        [1.234s] GC(5) Pause Incremental GC (Collect on allocation) 60.00M->20.00M 12.345ms
+                        a request took 900.000ms
+                        [2.345s] GC(6) Pause Full GC (Collect on allocation) 90.00M->30.00M 80.500ms
+                        """);
+
+        assertThat(new GcPauseLog(log).longestMillis()).isEqualTo(80.5);
+    }
 }

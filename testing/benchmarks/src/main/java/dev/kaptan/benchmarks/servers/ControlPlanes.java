@@ -1,0 +1,195 @@
+package dev.kaptan.benchmarks.servers;
+
+import dev.kaptan.benchmarks.process.DirectoryDeleter;
+import dev.kaptan.benchmarks.process.KaptanLauncher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/**
+ * The control planes of the selected sides in a temporary directory, with the same kinds of keys.
+ */
+final class ControlPlanes implements AutoCloseable {
+
+    private static final int PORTS_PER_SERVER = 100;
+
+    /** A control plane and the kubeconfig that it has while it runs. */
+    record ControlPlane(ServerUnderTest server, Path kubeconfig) {
+
+        RunningCluster start() throws IOException, InterruptedException {
+            return new RunningCluster(server, server.start(), kubeconfig);
+        }
+
+        /** Runs the workload on a cluster, which is deleted afterwards. */
+        <T> T measure(Workload<T> workload) throws IOException, InterruptedException {
+            try (var cluster = start()) {
+                return workload.run(cluster);
+            } finally {
+                server.reset();
+            }
+        }
+    }
+
+    @FunctionalInterface
+    interface Workload<T> {
+        T run(RunningCluster cluster) throws IOException, InterruptedException;
+    }
+
+    /** Work on the objects of one round, which have the given name. */
+    @FunctionalInterface
+    interface Step {
+        void run(RunningCluster cluster, String name) throws IOException, InterruptedException;
+    }
+
+    private final Path directory;
+    private final int rounds;
+    private final ControlPlane issuer;
+    private final List<Side> sides;
+    private final List<ControlPlane> all = new ArrayList<>();
+    private final Thread onInterrupt = new Thread(this::delete);
+
+    /** Describes clusters that run no containers. */
+    ControlPlanes(ControlPlaneOptions options) throws IOException {
+        this(options, "simulated", upstream -> upstream);
+    }
+
+    /**
+     * @param engine that of Kaptan's clusters
+     * @param withNode adds the counterpart of that engine to upstream's control plane
+     */
+    ControlPlanes(
+            ControlPlaneOptions options,
+            String engine,
+            Function<UpstreamControlPlane, ServerUnderTest> withNode)
+            throws IOException {
+        sides = options.selection.sides();
+        if (sides.contains(Side.KUBERNETES)) {
+            options.requirePrograms();
+        }
+        directory = Files.createTempDirectory("kaptan-benchmark");
+        rounds = options.rounds;
+        var certificates = directory.resolve("certificates");
+        int lastPort = options.port + (sides.size() - 1) * PORTS_PER_SERVER;
+        issuer = kaptan(options.selection.issuer(), certificates, lastPort, "simulated");
+        for (var side : sides) {
+            var data = directory.resolve(side.name().toLowerCase(Locale.ROOT));
+            int port = options.port + all.size() * PORTS_PER_SERVER;
+            all.add(
+                    side == Side.KUBERNETES
+                            ? new ControlPlane(
+                                    withNode.apply(upstream(options, certificates, data, port)),
+                                    issuer.kubeconfig())
+                            : kaptan(options.selection.command(side), data, port, engine));
+        }
+        Runtime.getRuntime().addShutdownHook(onInterrupt);
+    }
+
+    private static UpstreamControlPlane upstream(
+            ControlPlaneOptions options, Path certificates, Path data, int port) {
+        var api =
+                new UpstreamServer(
+                        options.kubernetes.resolve("kube-apiserver"),
+                        options.etcd,
+                        certificates,
+                        data,
+                        port);
+        return new UpstreamControlPlane(api, options.kubernetes, certificates);
+    }
+
+    static ControlPlane kaptan(Path script, Path data, int port, String engine) {
+        var launcher = new KaptanLauncher(script, data, port, port + PORTS_PER_SERVER / 2);
+        return new ControlPlane(new KaptanServer(launcher, engine), data.resolve("kubeconfig"));
+    }
+
+    /**
+     * Creates upstream's keys by starting another cluster, and warms up this JVM on it. Otherwise
+     * the control plane that is measured first would share its CPU with this JVM's compiler.
+     */
+    void prepare(Workload<?> warmUp) throws IOException, InterruptedException {
+        try (var cluster = issuer.start()) {
+            warmUp.run(cluster);
+        } finally {
+            issuer.server().stop();
+        }
+    }
+
+    List<Side> sides() {
+        return sides;
+    }
+
+    /** Returns a control plane for each of {@link #sides}. */
+    List<ControlPlane> all() {
+        return all;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Runs the workload on a new cluster of each kind in turn, once per round. */
+    <T> AlternatingRounds<T> onNewClusters(String what, Workload<T> workload)
+            throws IOException, InterruptedException {
+        return AlternatingRounds.of(
+                what, all.size(), 0, rounds, (server, _) -> all.get(server).measure(workload));
+    }
+
+    /**
+     * Measures the seconds from the start of an existing cluster until the workload ends. A first,
+     * unmeasured round creates the clusters.
+     *
+     * @param cleanUp runs after each measurement, before the cluster stops
+     */
+    AlternatingRounds<Double> restarts(String what, Step workload, Step cleanUp)
+            throws IOException, InterruptedException {
+        var seconds =
+                AlternatingRounds.of(
+                        what,
+                        all.size(),
+                        1,
+                        rounds,
+                        (server, round) ->
+                                restart(all.get(server), "round-" + round, workload, cleanUp));
+        reset();
+        return seconds;
+    }
+
+    private static double restart(ControlPlane plane, String name, Step workload, Step cleanUp)
+            throws IOException, InterruptedException {
+        long begin = System.nanoTime();
+        try (var cluster = plane.start()) {
+            workload.run(cluster, name);
+            double seconds = RunningCluster.secondsSince(begin);
+            cleanUp.run(cluster, name);
+            return seconds;
+        } finally {
+            plane.server().stop();
+        }
+    }
+
+    void reset() throws IOException, InterruptedException {
+        for (var plane : all) {
+            plane.server().reset();
+        }
+    }
+
+    private void delete() {
+        try {
+            issuer.server().stop();
+            reset();
+            DirectoryDeleter.delete(directory);
+        } catch (IOException | InterruptedException | IllegalStateException e) {
+            System.err.println("cannot clean up " + directory + ": " + e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Runtime.getRuntime().removeShutdownHook(onInterrupt);
+        delete();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.kaptan.benchmarks.servers;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.servers.TargetTable.Target;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Measures the time from the start of an existing cluster to a new running Pod: on the embedded
+ * engine, and on Kubernetes with its kubelet. All use the containerd and CNI plugins on the PATH.
+ */
+@Command(
+        name = "first-pod",
+        description =
+                "From the start of an existing cluster to a new running Pod, beside Kubernetes"
+                        + " (root)")
+public final class FirstPodBenchmark implements Benchmark {
+
+    private static final String PODS = "/api/v1/namespaces/default/pods";
+    private static final String POD =
+            """
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":{
+             "terminationGracePeriodSeconds":1,"containers":[{"name":"c","image":"%s"}]}}
+            """;
+
+    @Mixin private final ControlPlaneOptions options = new ControlPlaneOptions();
+
+    @Override
+    public BenchmarkReport run() throws IOException, InterruptedException {
+        var cgroup = System.getenv("KAPTAN_BENCHMARK_CGROUP");
+        var plugins = System.getenv("KAPTAN_BENCHMARK_CNI");
+        if (cgroup == null || plugins == null) {
+            throw new IllegalArgumentException(
+                    "the kubelet would change this host: run this in testing/benchmarks/isolate");
+        }
+        try (var planes =
+                new ControlPlanes(
+                        options,
+                        "embedded",
+                        upstream -> new UpstreamNode(upstream, cgroup, Path.of(plugins)))) {
+            planes.prepare(cluster -> RequestRates.measure(cluster, RequestRates.CLIENTS));
+            var seconds =
+                    planes.restarts(
+                            "first Pod", FirstPodBenchmark::runPod, FirstPodBenchmark::deletePod);
+            var table = new TargetTable(planes.sides());
+            table.add(
+                    "From the start to a new running Pod, s",
+                    seconds,
+                    each -> each,
+                    2,
+                    Target.NONE,
+                    Target.atMost(0.3));
+            return table.report();
+        }
+    }
+
+    private static void runPod(RunningCluster cluster, String name)
+            throws IOException, InterruptedException {
+        cluster.endpoint().await("/api/v1/namespaces/default/serviceaccounts/default");
+        cluster.post(PODS, POD.formatted(name, BuiltInImage.HELLO.reference()));
+        RunningCluster.await(
+                "the Pod", () -> !cluster.isEmpty(named(name) + ",status.phase%3DRunning"));
+    }
+
+    /** Leaves the next start no containers to restart or remove. */
+    private static void deletePod(RunningCluster cluster, String name) throws InterruptedException {
+        cluster.client().pods().inNamespace("default").withName(name).delete();
+        RunningCluster.await("the Pod's deletion", () -> cluster.isEmpty(named(name)));
+    }
+
+    private static String named(String name) {
+        return PODS + "?fieldSelector=metadata.name%3D" + name;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kaptan.benchmarks.servers;
+
+import dev.kaptan.benchmarks.process.KaptanLauncher;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Selects the sides of a comparison. */
+final class SideOptions {
+
+    @Option(
+            names = "--native",
+            paramLabel = "DIR",
+            description = "Also measure the native executable DIR/bin/kaptan")
+    private @Nullable Path distribution;
+
+    @Option(
+            names = "--sides",
+            split = ",",
+            description = "Measure only these of ${COMPLETION-CANDIDATES}")
+    private List<Side> selected = List.of();
+
+    /**
+     * Returns the sides in the order of their declaration.
+     *
+     * @throws IllegalArgumentException if one of them cannot run
+     */
+    List<Side> sides() {
+        var sides =
+                Stream.of(Side.values())
+                        .filter(side ->
+                                selected.isEmpty()
+                                        ? side != Side.NATIVE || distribution != null
+                                        : selected.contains(side))
+                        .toList();
+        if (sides.contains(Side.NATIVE) && !Files.isExecutable(command(Side.NATIVE))) {
+            throw new IllegalArgumentException("cannot run " + command(Side.NATIVE));
+        }
+        return sides;
+    }
+
+    /** Returns the {@code kaptan} command of a side. Kubernetes gets its keys from the JVM form. */
+    Path command(Side side) {
+        if (side != Side.NATIVE) {
+            return KaptanLauncher.LOCAL_SCRIPT;
+        }
+        if (distribution == null) {
+            throw new IllegalArgumentException("the native side requires --native=DIR");
+        }
+        return distribution.toAbsolutePath().resolve("bin/kaptan");
+    }
+
+    /** Returns the command that creates the keys. On the JVM, it also creates the AOT cache. */
+    Path issuer() {
+        return command(sides().getFirst());
+    }
+}
