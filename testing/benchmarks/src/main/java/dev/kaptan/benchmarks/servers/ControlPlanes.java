@@ -16,7 +16,7 @@ import java.util.function.Function;
  */
 final class ControlPlanes implements AutoCloseable {
 
-    private static final int PORTS_PER_SERVER = 100;
+    static final int PORTS_PER_SERVER = 100;
 
     /** A control plane and the kubeconfig that it has while it runs. */
     record ControlPlane(ServerUnderTest server, Path kubeconfig) {

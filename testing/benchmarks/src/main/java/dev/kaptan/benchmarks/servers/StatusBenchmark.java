@@ -23,7 +23,7 @@ public final class StatusBenchmark implements Benchmark {
     @Option(names = "--rounds", description = "After one that is not measured")
     private int rounds = 5;
 
-    @Option(names = "--port", description = "The first of four ports to use")
+    @Option(names = "--port", description = "The first of 200 ports to use")
     private int port = 16443;
 
     @Override
@@ -40,13 +40,13 @@ public final class StatusBenchmark implements Benchmark {
         var clusters = new ArrayList<KaptanLauncher>();
         try {
             for (var side : sides) {
-                int first = port + 2 * clusters.size();
+                int first = port + clusters.size() * ControlPlanes.PORTS_PER_SERVER;
                 clusters.add(
                         new KaptanLauncher(
                                 selection.command(side),
                                 work.resolve(side.name()),
                                 first,
-                                first + 1));
+                                first + ControlPlanes.PORTS_PER_SERVER / 2));
                 clusters.getLast().run("up", "--engine=simulated");
             }
             var seconds =
