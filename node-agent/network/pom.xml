@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-linux</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-support</artifactId>
     </dependency>
     <!-- The Ingress and Gateway proxy (ADR 71). -->

@@ -1,19 +1,11 @@
 package dev.kaptan.linux;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_SHORT;
-
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Creates and removes a bridge with ioctls (netdevice(7), {@code linux/sockios.h}), because a
@@ -43,18 +35,16 @@ public final class BridgeDevice {
     /** The offset of the IP address in {@code struct ifreq}, after the family and the port. */
     private static final int ADDRESS_OF_VALUE = VALUE + 4;
 
-    private static final ValueLayout.OfInt NETWORK_ORDER = JAVA_INT.withOrder(ByteOrder.BIG_ENDIAN);
-
     private BridgeDevice() {}
 
     /** Issues ioctls for one network interface. */
     private interface InterfaceIoctl {
         /** Issues one ioctl and returns whether it succeeded. */
-        boolean call(long operation) throws Throwable;
+        boolean call(long operation);
     }
 
     private interface InterfaceOperation {
-        boolean run(MemorySegment request, InterfaceIoctl kernel) throws Throwable;
+        boolean run(ByteBuffer request, InterfaceIoctl kernel);
     }
 
     /**
@@ -79,15 +69,15 @@ public final class BridgeDevice {
                                 && kernel.call(up(request)));
     }
 
-    private static long address(MemorySegment request, int bits, long operation) {
-        request.asSlice(VALUE).fill((byte) 0);
-        request.set(JAVA_SHORT, VALUE, (short) AF_INET);
-        request.set(NETWORK_ORDER, ADDRESS_OF_VALUE, bits);
+    private static long address(ByteBuffer request, int bits, long operation) {
+        Arrays.fill(request.array(), VALUE, IFREQ_SIZE, (byte) 0);
+        request.putShort(VALUE, (short) AF_INET);
+        request.duplicate().order(ByteOrder.BIG_ENDIAN).putInt(ADDRESS_OF_VALUE, bits);
         return operation;
     }
 
-    private static long up(MemorySegment request) {
-        request.set(JAVA_SHORT, VALUE, (short) (request.get(JAVA_SHORT, VALUE) | IFF_UP));
+    private static long up(ByteBuffer request) {
+        request.putShort(VALUE, (short) (request.getShort(VALUE) | IFF_UP));
         return SIOCSIFFLAGS;
     }
 
@@ -102,38 +92,15 @@ public final class BridgeDevice {
     }
 
     private static boolean withInterface(String name, InterfaceOperation interfaceOperation) {
-        try (var arena = Arena.ofConfined()) {
-            int socket =
-                    (int)
-                            function("socket", JAVA_INT, JAVA_INT, JAVA_INT)
-                                    .invokeExact(AF_INET, SOCK_DGRAM, 0);
-            try {
-                MemorySegment request = arena.allocate(IFREQ_SIZE);
-                request.setString(0, name);
-                return interfaceOperation.run(
-                        request, operation -> ioctl(socket, operation, request) == 0);
-            } finally {
-                int ignored = (int) function("close", JAVA_INT).invokeExact(socket);
-            }
-        } catch (Throwable e) {
-            throw new IllegalStateException("the system call could not be made", e);
+        var request = ByteBuffer.allocate(IFREQ_SIZE).order(ByteOrder.nativeOrder());
+        request.put(0, name.getBytes(StandardCharsets.UTF_8));
+        long socket = CFunction.SOCKET.call(AF_INET, SOCK_DGRAM, 0);
+        try {
+            return interfaceOperation.run(
+                    request,
+                    operation -> CFunction.IOCTL.call(socket, operation, request.array()) == 0);
+        } finally {
+            CFunction.CLOSE.call(socket);
         }
-    }
-
-    private static int ioctl(int socket, long request, MemorySegment argument) throws Throwable {
-        var linker = Linker.nativeLinker();
-        var handle =
-                linker.downcallHandle(
-                        linker.defaultLookup().findOrThrow("ioctl"),
-                        FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS),
-                        Linker.Option.firstVariadicArg(2));
-        return (int) handle.invokeExact(socket, request, argument);
-    }
-
-    private static MethodHandle function(String name, java.lang.foreign.MemoryLayout... arguments) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name),
-                FunctionDescriptor.of(JAVA_INT, arguments));
     }
 }

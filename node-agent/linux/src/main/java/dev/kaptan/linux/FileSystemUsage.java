@@ -1,15 +1,8 @@
 package dev.kaptan.linux;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -32,7 +25,7 @@ public record FileSystemUsage(
          * The buffer size, which is larger than {@code struct statvfs} in any libc for 64-bit
          * Linux.
          */
-        private static final long SIZE = 256;
+        private static final int SIZE = 256;
 
         /** Indexes of the eight-byte fields of {@code struct statvfs}. */
         private static final int BLOCK_SIZE = 1;
@@ -43,38 +36,19 @@ public record FileSystemUsage(
         private static final int FILES = 5;
         private static final int FILES_FREE = 6;
 
-        private static final MethodHandle STATVFS =
-                Linker.nativeLinker()
-                        .downcallHandle(
-                                Linker.nativeLinker().defaultLookup().findOrThrow("statvfs"),
-                                FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
-
         static FileSystemUsage of(Path path) throws IOException {
-            try (var arena = Arena.ofConfined()) {
-                MemorySegment result = arena.allocate(SIZE, Long.BYTES);
-                if (call(arena.allocateFrom(path.toString()), result) != 0) {
-                    throw new IOException("the file system of " + path + " cannot be measured");
-                }
-                long block = number(result, BLOCK_SIZE);
-                return new FileSystemUsage(
-                        block * number(result, BLOCKS),
-                        block * number(result, AVAILABLE),
-                        block * (number(result, BLOCKS) - number(result, FREE)),
-                        number(result, FILES),
-                        number(result, FILES_FREE));
+            var result = ByteBuffer.allocate(SIZE).order(ByteOrder.nativeOrder());
+            if (CFunction.STATVFS.call(path.toString(), result.array()) != 0) {
+                throw new IOException("the file system of " + path + " cannot be measured");
             }
-        }
-
-        private static int call(MemorySegment path, MemorySegment result) {
-            try {
-                return (int) STATVFS.invokeExact(path, result);
-            } catch (Throwable e) {
-                throw new IllegalStateException("cannot call the C library", e);
-            }
-        }
-
-        private static long number(MemorySegment result, int index) {
-            return result.getAtIndex(JAVA_LONG, index);
+            var fields = result.asLongBuffer();
+            long block = fields.get(BLOCK_SIZE);
+            return new FileSystemUsage(
+                    block * fields.get(BLOCKS),
+                    block * fields.get(AVAILABLE),
+                    block * (fields.get(BLOCKS) - fields.get(FREE)),
+                    fields.get(FILES),
+                    fields.get(FILES_FREE));
         }
     }
 

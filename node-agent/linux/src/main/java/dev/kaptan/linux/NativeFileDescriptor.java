@@ -1,20 +1,11 @@
 package dev.kaptan.linux;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * A Linux file descriptor for operations that java.nio lacks: opening any file type without
@@ -41,73 +32,14 @@ public final class NativeFileDescriptor implements AutoCloseable {
 
     private final int descriptor;
 
-    /** Handles to the C library's functions; each call captures errno. */
-    private static final class LibcFunctions {
-        private static final Linker LINKER = Linker.nativeLinker();
-        private static final MemoryLayout ERROR = Linker.Option.captureStateLayout();
-
-        private static final MethodHandle OPEN =
-                function(
-                        "open",
-                        FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT),
-                        Linker.Option.firstVariadicArg(2));
-        private static final MethodHandle IOCTL =
-                function(
-                        "ioctl",
-                        FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT),
-                        Linker.Option.firstVariadicArg(2));
-        private static final MethodHandle LSEEK =
-                function("lseek", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
-        private static final MethodHandle FTRUNCATE =
-                function("ftruncate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG));
-        private static final MethodHandle FALLOCATE =
-                function(
-                        "fallocate",
-                        FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
-        private static final MethodHandle SYNCFS =
-                function("syncfs", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-        private static final MethodHandle CLOSE =
-                function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-
-        private static MethodHandle function(
-                String name, FunctionDescriptor type, Linker.Option... options) {
-            var all = new Linker.Option[options.length + 1];
-            System.arraycopy(options, 0, all, 0, options.length);
-            all[options.length] = Linker.Option.captureCallState("errno");
-            return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), type, all);
-        }
-    }
-
-    private interface LibcCall {
-        long run(MemorySegment error) throws Throwable;
-    }
-
-    /** Returns the call's result, or the negated errno. */
-    private static long call(LibcCall call) {
-        try (var arena = Arena.ofConfined()) {
-            var error = arena.allocate(LibcFunctions.ERROR);
-            long result = call.run(error);
-            return result < 0 ? -(long) error.get(JAVA_INT, 0) : result;
-        } catch (Throwable e) {
-            throw new IllegalStateException("cannot call the C library", e);
-        }
-    }
-
     private NativeFileDescriptor(int descriptor) {
         this.descriptor = descriptor;
     }
 
     private static long open(Path path, int flags) {
-        try (var arena = Arena.ofConfined()) {
-            var name = bytes(path);
-            var text = arena.allocate(name.length + 1L);
-            MemorySegment.copy(
-                    name, 0, text, java.lang.foreign.ValueLayout.JAVA_BYTE, 0, name.length);
-            return call(error ->
-                    (int)
-                            LibcFunctions.OPEN.invokeExact(
-                                    error, text, flags | O_CLOEXEC, OWNER_ONLY));
-        }
+        var name = bytes(path);
+        return CFunction.OPEN.call(
+                Arrays.copyOf(name, name.length + 1), flags | O_CLOEXEC, OWNER_ONLY);
     }
 
     /**
@@ -160,11 +92,7 @@ public final class NativeFileDescriptor implements AutoCloseable {
 
     /** Makes this file a reflink copy of the source. Returns false if that is not possible. */
     public boolean cloneFrom(NativeFileDescriptor source) {
-        return call(error ->
-                (int)
-                        LibcFunctions.IOCTL.invokeExact(
-                                error, descriptor, FICLONE, source.descriptor))
-                == 0;
+        return CFunction.IOCTL.call(descriptor, FICLONE, source.descriptor) == 0;
     }
 
     /** Returns the offset of the next data in a sparse file, or -1 if only a hole follows. */
@@ -186,13 +114,12 @@ public final class NativeFileDescriptor implements AutoCloseable {
     }
 
     private long seek(long from, int what) {
-        return call(error -> (long) LibcFunctions.LSEEK.invokeExact(error, descriptor, from, what));
+        return CFunction.LSEEK.call(descriptor, from, what);
     }
 
     /** Sets the file size. Growing the file allocates no disk space. */
     public void resize(long size) throws IOException {
-        long result =
-                call(error -> (int) LibcFunctions.FTRUNCATE.invokeExact(error, descriptor, size));
+        long result = CFunction.FTRUNCATE.call(descriptor, size);
         if (result < 0) {
             throw new IOException("a file cannot be resized: error " + -result);
         }
@@ -200,9 +127,7 @@ public final class NativeFileDescriptor implements AutoCloseable {
 
     /** Allocates disk space for the file without writing it. */
     public void allocate(long size) throws IOException {
-        long result =
-                call(error ->
-                        (int) LibcFunctions.FALLOCATE.invokeExact(error, descriptor, 0, 0L, size));
+        long result = CFunction.FALLOCATE.call(descriptor, 0, 0L, size);
         if (result < 0) {
             throw new IOException("disk space cannot be allocated: error " + -result);
         }
@@ -210,7 +135,7 @@ public final class NativeFileDescriptor implements AutoCloseable {
 
     /** Flushes all pending writes of the file system to disk. */
     public void sync() throws IOException {
-        long result = call(error -> (int) LibcFunctions.SYNCFS.invokeExact(error, descriptor));
+        long result = CFunction.SYNCFS.call(descriptor);
         if (result < 0) {
             throw new IOException("the copy cannot be written to disk: error " + -result);
         }
@@ -218,6 +143,6 @@ public final class NativeFileDescriptor implements AutoCloseable {
 
     @Override
     public void close() {
-        long ignored = call(error -> (int) LibcFunctions.CLOSE.invokeExact(error, descriptor));
+        CFunction.CLOSE.call(descriptor);
     }
 }

@@ -1,17 +1,8 @@
 package dev.kaptan.network.proxy;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import dev.kaptan.linux.CFunction;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -42,24 +33,11 @@ public final class NetlinkConntrack implements Conntrack {
     }
 
     private static void forget(int mark) throws IOException {
-        try (var arena = Arena.ofConfined()) {
-            int socket =
-                    (int)
-                            function(JAVA_INT, "socket", JAVA_INT, JAVA_INT, JAVA_INT)
-                                    .invokeExact(AF_NETLINK, SOCK_RAW, NETLINK_NETFILTER);
-            try {
-                check(
-                        exchange(
-                                socket,
-                                arena.allocateFrom(ValueLayout.JAVA_BYTE, deleteMessage(mark)),
-                                arena));
-            } finally {
-                int ignored = (int) function(JAVA_INT, "close", JAVA_INT).invokeExact(socket);
-            }
-        } catch (IOException e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException("the netlink system call failed", e);
+        long socket = CFunction.SOCKET.call(AF_NETLINK, SOCK_RAW, NETLINK_NETFILTER);
+        try {
+            check(exchange(socket, deleteMessage(mark)));
+        } finally {
+            CFunction.CLOSE.call(socket);
         }
     }
 
@@ -87,32 +65,18 @@ public final class NetlinkConntrack implements Conntrack {
      * Sends a netlink message. Returns the errno from the kernel's response, or -1 if a system call
      * fails.
      */
-    private static int exchange(int socket, MemorySegment message, Arena arena) throws Throwable {
-        long sent =
-                (long)
-                        function(JAVA_LONG, "send", JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)
-                                .invokeExact(socket, message, message.byteSize(), 0);
-        if (sent != message.byteSize()) {
+    private static int exchange(long socket, byte[] message) {
+        if (CFunction.SEND.call(socket, message, message.length, 0) != message.length) {
             return -1;
         }
-        var response = arena.allocate(1024, 4);
-        long received =
-                (long)
-                        function(JAVA_LONG, "recv", JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)
-                                .invokeExact(socket, response, response.byteSize(), 0);
-        return received < 20 ? -1 : response.get(JAVA_INT, 16);
+        var response = ByteBuffer.allocate(1024).order(ByteOrder.nativeOrder());
+        long received = CFunction.RECV.call(socket, response.array(), response.capacity(), 0);
+        return received < 20 ? -1 : response.getInt(16);
     }
 
     private static void check(int error) throws IOException {
         if (error != 0) {
             throw new IOException("failed to delete conntrack entries: error " + -error);
         }
-    }
-
-    private static MethodHandle function(
-            MemoryLayout result, String name, MemoryLayout... arguments) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
     }
 }

@@ -3,7 +3,6 @@ package dev.kaptan.state.ratis;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +16,7 @@ import java.util.zip.CRC32C;
  * <p>Format (Ratis' SegmentedRaftLogFormat): an eight-byte header; for each entry a varint length,
  * the bytes (LogEntryProto) and a CRC-32C of both; then zeros up to the preallocated size.
  */
-final class LogSegmentReader implements AutoCloseable {
+final class LogSegmentReader {
 
     static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
@@ -28,7 +27,7 @@ final class LogSegmentReader implements AutoCloseable {
 
     private static final byte INDEX_TAG = 0x10;
 
-    private final Arena arena = Arena.ofConfined();
+    /** Unmapped by the garbage collector. The native executable has no arenas. */
     private final ByteBuffer content;
 
     /**
@@ -41,9 +40,7 @@ final class LogSegmentReader implements AutoCloseable {
 
     private LogSegmentReader(Path file) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            content =
-                    channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
-                            .asByteBuffer();
+            content = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
         }
     }
 
@@ -130,10 +127,5 @@ final class LogSegmentReader implements AutoCloseable {
         var checksum = new CRC32C();
         checksum.update(content.slice(begin, checksumAt - begin));
         return content.getInt(checksumAt) == (int) checksum.getValue();
-    }
-
-    @Override
-    public void close() {
-        arena.close();
     }
 }

@@ -105,14 +105,13 @@ final class LogSegmentVerifier {
      */
     void replay(long covered, EntryConsumer consumer) throws IOException {
         for (var file : files) {
-            try (var content = LogSegmentReader.open(file.path())) {
-                int position = LogSegmentReader.HEADER.length;
-                for (var entry = content.entryAt(position);
-                        entry != null;
-                        entry = content.entryAt(entry.end())) {
-                    if (entry.index() > covered) {
-                        consumer.accept(content.contentOf(entry));
-                    }
+            var content = LogSegmentReader.open(file.path());
+            int position = LogSegmentReader.HEADER.length;
+            for (var entry = content.entryAt(position);
+                    entry != null;
+                    entry = content.entryAt(entry.end())) {
+                if (entry.index() > covered) {
+                    consumer.accept(content.contentOf(entry));
                 }
             }
         }
@@ -144,25 +143,23 @@ final class LogSegmentVerifier {
     }
 
     private static long verifyClosed(LogSegment file, long last) throws IOException {
-        try (var content = LogSegmentReader.open(file.path())) {
-            if (!content.hasHeader()) {
-                throw CorruptFileExceptions.of(file.path(), "its header is broken");
-            }
-            int position = LogSegmentReader.HEADER.length;
-            for (long index = file.first(); index <= last; index++) {
-                var entry = content.entryAt(position);
-                if (entry == null || entry.index() != index) {
-                    throw CorruptFileExceptions.of(
-                            file.path(),
-                            "entry " + index + " at byte " + position + " is incomplete");
-                }
-                position = entry.end();
-            }
-            if (!content.isBlankFrom(position)) {
-                throw CorruptFileExceptions.of(file.path(), "it has data after its last entry");
-            }
-            return last;
+        var content = LogSegmentReader.open(file.path());
+        if (!content.hasHeader()) {
+            throw CorruptFileExceptions.of(file.path(), "its header is broken");
         }
+        int position = LogSegmentReader.HEADER.length;
+        for (long index = file.first(); index <= last; index++) {
+            var entry = content.entryAt(position);
+            if (entry == null || entry.index() != index) {
+                throw CorruptFileExceptions.of(
+                        file.path(), "entry " + index + " at byte " + position + " is incomplete");
+            }
+            position = entry.end();
+        }
+        if (!content.isBlankFrom(position)) {
+            throw CorruptFileExceptions.of(file.path(), "it has data after its last entry");
+        }
+        return last;
     }
 
     /**
@@ -172,28 +169,27 @@ final class LogSegmentVerifier {
     private static long verifyOpen(LogSegment file, long acknowledged) throws IOException {
         long last = file.first() - 1;
         int end = LogSegmentReader.HEADER.length;
-        try (var content = LogSegmentReader.open(file.path())) {
-            if (!content.hasHeader()) {
-                if (content.isBlankFrom(0)) {
-                    return last;
-                }
-                throw CorruptFileExceptions.of(file.path(), "its header is broken");
-            }
-            for (var entry = content.entryAt(end); entry != null; entry = content.entryAt(end)) {
-                if (entry.index() != last + 1) {
-                    throw CorruptFileExceptions.of(
-                            file.path(), "entry " + (last + 1) + " is missing from it");
-                }
-                last = entry.index();
-                end = entry.end();
-            }
-            if (content.isBlankFrom(end)) {
+        var content = LogSegmentReader.open(file.path());
+        if (!content.hasHeader()) {
+            if (content.isBlankFrom(0)) {
                 return last;
             }
-            if (last < acknowledged || content.hasCompleteEntryAfter(end)) {
+            throw CorruptFileExceptions.of(file.path(), "its header is broken");
+        }
+        for (var entry = content.entryAt(end); entry != null; entry = content.entryAt(end)) {
+            if (entry.index() != last + 1) {
                 throw CorruptFileExceptions.of(
-                        file.path(), "entry " + (last + 1) + " at byte " + end + " is incomplete");
+                        file.path(), "entry " + (last + 1) + " is missing from it");
             }
+            last = entry.index();
+            end = entry.end();
+        }
+        if (content.isBlankFrom(end)) {
+            return last;
+        }
+        if (last < acknowledged || content.hasCompleteEntryAfter(end)) {
+            throw CorruptFileExceptions.of(
+                    file.path(), "entry " + (last + 1) + " at byte " + end + " is incomplete");
         }
         LOG.warn("{}: truncated a partially written entry at byte {}", file.path(), end);
         truncate(file.path(), end);

@@ -1,0 +1,90 @@
+package dev.kaptan.linux;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** The functions of the C library that Kaptan calls. Each has a page in sections 2 or 3 of man. */
+public enum CFunction {
+    CLOSE,
+    EXECV,
+    FALLOCATE,
+    FTRUNCATE,
+    IOCTL,
+    KILL,
+    LSEEK,
+    NICE,
+    OPEN,
+    RECV,
+    SEND,
+    SETENV,
+    SETSID,
+    SOCKET,
+    STATVFS,
+    SYNCFS,
+    UMASK;
+
+    /** The number of arguments that a binding passes. A function ignores those beyond its own. */
+    public static final int ARGUMENTS = 4;
+
+    private static volatile CBinding binding = new ForeignFunctionBinding();
+
+    /** Replaces the JDK's Foreign Function API, which not every native image builder supports. */
+    public static void bindAllWith(CBinding replacement) {
+        binding = replacement;
+    }
+
+    /** Returns the name in the C library. */
+    public String symbol() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Calls the function.
+     *
+     * @param arguments each an {@code Integer} or {@code Long}; a {@code byte[]}, which the
+     *     function may change; a {@code String}, passed in UTF-8; or a {@code String[]}, passed
+     *     with a null pointer at its end
+     * @return the result, or the negated {@code errno} if the result is -1
+     */
+    public long call(Object... arguments) {
+        try (var call = binding.newCall()) {
+            var values = new long[ARGUMENTS];
+            for (int i = 0; i < arguments.length; i++) {
+                values[i] = pass(call, arguments[i]);
+            }
+            long register = call.invoke(this, values);
+            long result = returnsLong() ? register : (int) register;
+            for (int i = 0; i < arguments.length; i++) {
+                if (arguments[i] instanceof byte[] buffer) {
+                    call.copyBack(values[i], buffer);
+                }
+            }
+            return result == -1 ? -call.errno() : result;
+        }
+    }
+
+    /** The upper half of the register is undefined after a function that returns an int. */
+    private boolean returnsLong() {
+        return this == LSEEK || this == RECV || this == SEND;
+    }
+
+    private static long pass(CBinding.Call call, Object argument) {
+        return switch (argument) {
+            case Number number -> number.longValue();
+            case byte[] buffer -> call.copy(buffer);
+            case String text -> call.copy((text + '\0').getBytes(StandardCharsets.UTF_8));
+            case String[] texts -> {
+                var pointers =
+                        ByteBuffer.allocate((texts.length + 1) * Long.BYTES)
+                                .order(ByteOrder.nativeOrder());
+                for (var text : texts) {
+                    pointers.putLong(pass(call, text));
+                }
+                yield call.copy(pointers.array());
+            }
+            default -> throw new IllegalArgumentException("cannot pass " + argument.getClass());
+        };
+    }
+}
