@@ -7,12 +7,15 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.security.TlsConf;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -101,11 +104,17 @@ final class PeerTransport {
         if (tls != null) {
             GrpcConfigKeys.TLS.setConf(
                     parameters,
-                    new GrpcTlsConfig(
-                            tls.key().toFile(),
-                            tls.certificate().toFile(),
-                            tls.ca().toFile(),
-                            true));
+                    GrpcTlsConfig.newBuilder()
+                            .setPrivateKey(new TlsConf.PrivateKeyConf(tls.key().toFile()))
+                            .setKeyCertificates(
+                                    new TlsConf.CertificatesConf(tls.certificate().toFile()))
+                            .setTrustCertificates(new TlsConf.CertificatesConf(tls.ca().toFile()))
+                            .setMutualTls(true)
+                            // Ratis' server would insist on OpenSSL, even where it cannot be
+                            // loaded.
+                            .setSslProvider(
+                                    OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                            .build());
         }
         return parameters;
     }

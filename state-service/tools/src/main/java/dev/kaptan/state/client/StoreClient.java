@@ -16,15 +16,22 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemContent;
+import org.springframework.boot.ssl.pem.PemSslStore;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+
+import javax.net.ssl.KeyManager;
 
 /** Holds the gRPC channels to a store's members for the duration of one command. */
 public final class StoreClient implements AutoCloseable {
@@ -137,8 +144,25 @@ public final class StoreClient implements AutoCloseable {
         var credentials = TlsChannelCredentials.newBuilder().trustManager(tls.ca().toFile());
         var identity = tls.identity();
         if (identity != null) {
-            credentials.keyManager(identity.certificate().toFile(), identity.key().toFile());
+            credentials.keyManager(keyManagers(identity.certificate(), identity.key()));
         }
         return credentials.build();
+    }
+
+    /** Netty reads PKCS #1 keys only with Bouncy Castle's provider, which the executable lacks. */
+    private static KeyManager[] keyManagers(Path certificate, Path key) throws IOException {
+        try {
+            var identity =
+                    PemSslStore.of(
+                            PemContent.load(certificate).getCertificates(),
+                            PemContent.load(key).getPrivateKey());
+            return SslBundle.of(new PemSslStoreBundle(identity, null))
+                    .getManagers()
+                    .getKeyManagers();
+        } catch (IllegalStateException e) {
+            throw new IOException(
+                    "cannot read " + certificate + " and its key " + key + ": " + e.getMessage(),
+                    e);
+        }
     }
 }
