@@ -31,7 +31,8 @@ public final class ProcessMetrics implements MeterBinder {
         Gauge.builder("process_open_fds", DESCRIPTORS, ProcessMetrics::countEntries)
                 .description("open file descriptors")
                 .register(registry);
-        FunctionCounter.builder("process_cpu_seconds", this, each -> cpuSeconds())
+        // A meter refers weakly to its object, so that must be a constant.
+        FunctionCounter.builder("process_cpu_seconds", STATUS, each -> cpuSeconds())
                 .description("CPU time used")
                 .register(registry);
     }
