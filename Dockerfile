@@ -4,12 +4,15 @@
 #   docker build -t kaptan .                             one of the five services, which the container's command selects
 #
 # The kaptan command builds the first one through the Engine API, so this file uses no BuildKit syntax.
+# The native executable passes itself as bin/kaptan, and sets NATIVE. Its image has no Java.
 ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
 ARG NODE_BASE_IMAGE=debian:forky-slim
 ARG RUNTIME_IMAGE=eclipse-temurin:25-jre
 
 FROM ${NODE_BASE_IMAGE} AS java
-RUN mkdir -p /usr/share/man/man1 && apt-get update -qq && apt-get install -y -qq --no-install-recommends openjdk-25-jdk-headless \
+ARG NATIVE
+RUN if [ -n "$NATIVE" ]; then exec mkdir /runtime; fi \
+    && mkdir -p /usr/share/man/man1 && apt-get update -qq && apt-get install -y -qq --no-install-recommends openjdk-25-jdk-headless \
     && jlink --add-modules java.se,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs \
         --no-header-files --no-man-pages --exclude-files="**.debuginfo" --generate-cds-archive --output /runtime \
     && cp --remove-destination /etc/ssl/certs/java/cacerts /runtime/lib/security/cacerts \
@@ -28,13 +31,14 @@ FROM ${BUILD_IMAGE} AS distribution
 WORKDIR /src
 COPY . .
 RUN if [ -e pom.xml ]; then tools/maven -B -ntp -q -Dmaven.test.skip=true -pl cli -am package && cd cli/target/kaptan; fi \
-    && mkdir /kaptan && cp -r bin image lib postgresql /kaptan && chmod -R a+rX /kaptan && chmod 755 /kaptan/bin/* /kaptan/image/*-entrypoint
+    && mkdir -p /kaptan lib postgresql && cp -r bin image lib postgresql /kaptan && chmod -R a+rX /kaptan && chmod 755 /kaptan/bin/* /kaptan/image/*-entrypoint
 
 FROM node-base AS node
 COPY --from=distribution /kaptan/bin /opt/kaptan/bin
 COPY --from=distribution /kaptan/lib /opt/kaptan/lib
 ENV PATH=/opt/kaptan/bin:/opt/kaptan/runtime/bin:$PATH LANG=C.UTF-8 XDG_DATA_HOME=/data XDG_CACHE_HOME=/var/cache KAPTAN_NODE_CONTAINER=true
-RUN kaptan create-cache && ls /var/cache/kaptan/*/kaptan.aot
+ARG NATIVE
+RUN if [ -n "$NATIVE" ]; then kaptan version; else kaptan create-cache && ls /var/cache/kaptan/*/kaptan.aot; fi
 COPY --from=distribution /kaptan/image /opt/kaptan/image
 # Some Docker releases cannot copy files to or from a container that has a mount below an absolute link.
 RUN ln -sfn ../run /var/run

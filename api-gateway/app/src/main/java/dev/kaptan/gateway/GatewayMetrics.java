@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.server.metrics.DeferredMeters;
 import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.NativeImage;
 import dev.kaptan.service.metrics.ProcessMetrics;
 
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -23,7 +24,9 @@ final class GatewayMetrics {
             PrometheusMeterRegistry meters, KubernetesRelease release, Cleanups stop) {
         meters.getPrometheusRegistry().register(() -> buildInfo(release));
         new JvmMemoryMetrics().bindTo(meters);
-        stop.own(new JvmGcMetrics()).bindTo(meters);
+        if (!NativeImage.ACTIVE) { // its collector sends no notifications
+            stop.own(new JvmGcMetrics()).bindTo(meters);
+        }
         new ProcessorMetrics().bindTo(meters);
         new ProcessMetrics().bindTo(meters);
         return new RequestMetrics(new DeferredMeters(meters));

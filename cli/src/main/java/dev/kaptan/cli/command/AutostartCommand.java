@@ -2,10 +2,10 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
-import dev.kaptan.standalone.install.JvmCommandLineBuilder;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.BootService;
 import dev.kaptan.standalone.platform.Platform;
@@ -108,7 +108,9 @@ final class AutostartCommand implements Callable<Integer> {
         var environment = new HashMap<>(System.getenv());
         environment.keySet().removeIf(VARIABLES.asMatchPredicate().negate());
         environment.values().removeIf(String::isEmpty);
-        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        if (!NativeImage.ACTIVE) {
+            environment.put("JAVA_HOME", System.getProperty("java.home"));
+        }
         var start = cluster.isJoinedNode() && !cluster.hasSharedControlPlane() ? "join" : "up";
         var warnings =
                 new ArrayList<>(
@@ -146,7 +148,7 @@ final class AutostartCommand implements Callable<Integer> {
                         installation.script().resolveSibling("tools"),
                         installation.home().resolve("bin"),
                         installation.lib(),
-                        JvmCommandLineBuilder.java(),
+                        installation.commandLines().program(),
                         cluster.layout().bootEnvironment());
         for (var input : inputs) {
             for (var path = input; path != null; path = path.getParent()) {

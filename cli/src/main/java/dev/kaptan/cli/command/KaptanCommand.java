@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.audit.AuditCommand;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.startup.InterruptNotice;
 
 import picocli.CommandLine;
@@ -15,6 +16,7 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -25,7 +27,7 @@ import java.util.Set;
  */
 @Command(
         name = "kaptan",
-        description = "Run a Kubernetes-compatible cluster in one JVM.",
+        description = "Run a Kubernetes-compatible cluster in one process.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"  kaptan up", "  kaptan kubectl get nodes", "  kaptan up --help"})
 public final class KaptanCommand implements Runnable {
@@ -73,9 +75,6 @@ public final class KaptanCommand implements Runnable {
                     RunClusterCommand.class,
                     RunStoreCommand.class,
                     RunNodeAgentCommand.class,
-                    RunAgentServiceCommand.class,
-                    AotTrainingCommand.class,
-                    CreateAotCacheCommand.class,
                     AwaitCommand.class,
                     ServiceAddressCommand.class,
                     PkiCommand.class);
@@ -87,17 +86,31 @@ public final class KaptanCommand implements Runnable {
 
     /** Returns a parser with every command, for the help and the generated documentation. */
     public static CommandLine parser() {
-        return parserOf(COMMANDS);
+        return parserOf(commands());
+    }
+
+    /** Adds the hidden commands that only a JVM can run, which keeps them out of the executable. */
+    private static List<Class<?>> commands() {
+        var commands = new ArrayList<>(COMMANDS);
+        if (!NativeImage.ACTIVE) {
+            commands.addAll(
+                    List.of(
+                            RunAgentServiceCommand.class,
+                            AotTrainingCommand.class,
+                            CreateAotCacheCommand.class));
+        }
+        return commands;
     }
 
     /** Returns a parser with only the invoked command, which starts faster. */
     public static CommandLine parserFor(List<String> arguments) {
         var name = arguments.isEmpty() ? "" : arguments.getFirst();
         var invoked =
-                COMMANDS.stream()
+                commands().stream()
                         .filter(type -> type.getAnnotation(Command.class).name().equals(name))
                         .toList();
-        return parserOf(invoked.isEmpty() || NEED_ALL_COMMANDS.contains(name) ? COMMANDS : invoked);
+        return parserOf(
+                invoked.isEmpty() || NEED_ALL_COMMANDS.contains(name) ? commands() : invoked);
     }
 
     private static CommandLine parserOf(List<Class<?>> commands) {

@@ -62,7 +62,7 @@ final class StatusCommand implements Callable<Integer> {
             return printWithoutApi(cluster, state);
         }
         cluster.require(cluster.layout().kubeconfig());
-        var report = StatusReport.of(cluster.directory(), state.restarts());
+        var report = StatusReport.of(cluster.directory(), state.restarts(), state.process());
         print(report, report.table());
         return report.healthy() ? 0 : 1;
     }

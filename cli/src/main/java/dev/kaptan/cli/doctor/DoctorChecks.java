@@ -1,6 +1,7 @@
 package dev.kaptan.cli.doctor;
 
 import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -32,7 +33,12 @@ public record DoctorChecks(
     /** Runs all checks that apply to the host. */
     public void checkHost() throws IOException, InterruptedException {
         diagnosis.ok(
-                "Java " + Runtime.version().feature() + " at " + System.getProperty("java.home"));
+                NativeImage.ACTIVE
+                        ? "Native executable at " + cluster.installation().executable()
+                        : "Java "
+                                + Runtime.version().feature()
+                                + " at "
+                                + System.getProperty("java.home"));
         checkEngine();
         checkDisk();
         var layout = cluster.layout();

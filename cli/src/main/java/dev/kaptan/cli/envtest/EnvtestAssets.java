@@ -3,9 +3,7 @@ package dev.kaptan.cli.envtest;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.install.AotCache;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.install.JvmCommandLineBuilder;
 import dev.kaptan.standalone.platform.ShellQuoting;
 
 import java.io.IOException;
@@ -27,17 +25,6 @@ import java.util.stream.Collectors;
  */
 public record EnvtestAssets(Installation installation, KubernetesRelease release) {
 
-    /** A suite ends before the optimizing compiler, or compiling ahead of need, would pay off. */
-    private static final List<String> JVM_OPTIONS =
-            List.of(
-                    "-XX:+UseSerialGC",
-                    "-Xms256m",
-                    "-XX:MetaspaceSize=192m",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:-AOTReplayTraining",
-                    "-Dlogback.configurationFile=logback-quiet.xml");
-
     private static final String SETUP_ENVTEST = "setup-envtest";
     private static final Duration NEVER_OUTDATED = Duration.ofDays(3650);
 
@@ -58,9 +45,11 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
         var scripts =
                 Map.of(
                         "etcd",
-                        javaScript("etcd", etcd()),
+                        script(
+                                "etcd",
+                                installation.commandLines().helper(EtcdStub.class.getName())),
                         "kube-apiserver",
-                        javaScript("kube-apiserver", apiServer(folder)),
+                        script("kube-apiserver", apiServer(folder)),
                         "kubectl",
                         kubectlScript(),
                         SETUP_ENVTEST,
@@ -103,53 +92,45 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
         }
     }
 
-    private List<String> etcd() {
-        return List.of(
-                JvmCommandLineBuilder.java().toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData",
-                "-cp",
-                installation.lib() + "/kaptan-cli-" + Installation.version() + ".jar",
-                EtcdStub.class.getName());
-    }
-
-    /** It uses the AOT cache if a cluster has created it, which takes longer than most suites. */
     private List<String> apiServer(Path folder) throws IOException {
-        var options = new ArrayList<>(JVM_OPTIONS);
-        options.addAll(new AotCache(installation).jvmOptions());
-        options.add("-D" + EnvtestApiServer.ERROR_FILE + "=" + folder.resolve("start-error.txt"));
+        var properties =
+                List.of(
+                        "-Dlogback.configurationFile=logback-quiet.xml",
+                        "-D"
+                                + EnvtestApiServer.ERROR_FILE
+                                + "="
+                                + folder.resolve("start-error.txt"));
         var command =
                 new ArrayList<>(
-                        new JvmCommandLineBuilder(installation)
-                                .command(options, EnvtestApiServer.class.getName()));
+                        installation
+                                .commandLines()
+                                .testServer(properties, EnvtestApiServer.class.getName()));
         command.add("--emulated-version=" + release);
         return command;
     }
 
     /** envtest runs each program with {@code --help} first, which must be quick. */
-    private String javaScript(String name, List<String> command) {
+    private String script(String name, List<String> command) {
         return HEADER
                 + """
                 case ${1:-} in -h | --help | --version) echo "%s for tests, served by Kaptan %s"; exit ;; esac
                 exec %s "$@"
                 """
-                        .formatted(
-                                name,
-                                release.gitVersion(),
-                                command.stream()
-                                        .map(ShellQuoting::alwaysQuote)
-                                        .collect(Collectors.joining(" ")));
+                        .formatted(name, release.gitVersion(), quote(command));
+    }
+
+    private static String quote(List<String> command) {
+        return command.stream().map(ShellQuoting::alwaysQuote).collect(Collectors.joining(" "));
     }
 
     /** Makefiles need one word for {@code kaptan envtest}, because they also use it as a target. */
     private String setupScript(Path root) {
         return HEADER
-                + "KAPTAN_CHECKOUT=%s exec sh %s envtest --directory %s \"$@\"\n"
+                + "KAPTAN_CHECKOUT=%s exec %s envtest --directory %s \"$@\"\n"
                         .formatted(
                                 ShellQuoting.alwaysQuote(
                                         Objects.toString(installation.checkout(), "")),
-                                ShellQuoting.alwaysQuote(installation.home() + "/bin/kaptan"),
+                                quote(installation.launcher()),
                                 ShellQuoting.alwaysQuote(root.toString()));
     }
 

@@ -19,6 +19,8 @@ import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,7 +34,7 @@ import java.util.Optional;
  * @param api the API server's URL
  * @param apiState {@code ok}, or why the API server does not respond
  * @param problems a full disk, lost keys, and Secrets that cannot be read
- * @param warnings CAs that expire within a year
+ * @param warnings CAs that expire within a year, and advice on size
  * @param manifests a summary of the applied manifests, followed by any errors
  * @param skipped the objects that components cannot process
  * @param storeProblem why no store member responds; empty if one does
@@ -52,22 +54,31 @@ public record StatusReport(
 
     private static final String OK = "ok";
 
-    public static StatusReport of(Path dataDirectory, RestartHistory restarts) throws IOException {
+    /**
+     * @param process the cluster's process, or null if it is unknown
+     */
+    public static StatusReport of(
+            Path dataDirectory, RestartHistory restarts, @Nullable ProcessHandle process)
+            throws IOException {
         try (var client = StoreClient.of(new StoreEndpointsFile(dataDirectory).read())) {
-            return withApi(dataDirectory, restarts, StoreStatusReport.of(client).members(), "");
+            return withApi(
+                    dataDirectory, restarts, process, StoreStatusReport.of(client).members(), "");
         } catch (StoreUnreachableException e) {
-            return withApi(dataDirectory, restarts, List.of(), String.valueOf(e.getMessage()));
+            return withApi(
+                    dataDirectory, restarts, process, List.of(), String.valueOf(e.getMessage()));
         }
     }
 
     private static StatusReport withApi(
             Path dataDirectory,
             RestartHistory restarts,
+            @Nullable ProcessHandle process,
             List<MemberReport> members,
             String storeProblem)
             throws IOException {
         var manifests = new ManifestsOptionHandler(dataDirectory).lastReport();
-        var warnings = new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now());
+        var warnings =
+                new ArrayList<>(new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now()));
         var problems = new ArrayList<String>();
         try {
             new ClusterRootKeys(dataDirectory).requireComplete();
@@ -83,6 +94,7 @@ public record StatusReport(
                 var state = client.raw("/readyz?exclude=disk-space");
                 var nodes = ClusterReadiness.of(client.nodes().list().getItems()).nodes();
                 unreadableSecrets(client).ifPresent(problems::add);
+                NativeSizeAdvice.of(client, process).ifPresent(warnings::add);
                 return new StatusReport(
                         url,
                         state,

@@ -212,7 +212,12 @@ class SimulatedNodesTest {
 
     @Test
     void theStatusSaysThatContainersAreSimulated() throws IOException {
-        assertThat(StatusReport.of(cluster.options().dataDirectory(), RestartHistory.NONE).table())
+        assertThat(
+                        StatusReport.of(
+                                        cluster.options().dataDirectory(),
+                                        RestartHistory.NONE,
+                                        null)
+                                .table())
                 .contains("node-1 Ready (its containers are simulated)");
         assertThat(ClusterMetadata.read(cluster.options().dataDirectory()).isSimulated()).isTrue();
     }

@@ -15,7 +15,7 @@ public final class HeapUsageMonitor {
     private final List<MemoryPoolMXBean> oldGenPools =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getType() == MemoryType.HEAP)
-                    .filter(pool -> pool.getName().matches(".*(Tenured|Old).*"))
+                    .filter(pool -> pool.getName().matches("(?i).*(tenured|old).*"))
                     .toList();
     private final AtomicLong lastGcNanos = new AtomicLong(System.nanoTime());
     private final double threshold;
@@ -47,6 +47,11 @@ public final class HeapUsageMonitor {
 
     private boolean isNearlyFull(MemoryPoolMXBean pool) {
         var live = pool.getCollectionUsage();
-        return live != null && live.getMax() > 0 && live.getUsed() >= threshold * live.getMax();
+        if (live == null) {
+            return false;
+        }
+        // In the native executable, the old generation has no limit of its own.
+        long max = live.getMax() > 0 ? live.getMax() : Runtime.getRuntime().maxMemory() * 3 / 4;
+        return live.getUsed() >= threshold * max;
     }
 }

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.platform.FileErrors;
 
 import java.io.IOException;
@@ -27,6 +28,11 @@ final class PluginDirectory {
      * @throws IllegalArgumentException if there is no plugin, or one cannot be created
      */
     static Plugins load(Path directory) {
+        if (NativeImage.ACTIVE) {
+            throw new IllegalArgumentException(
+                    "the native executable cannot load plugins: run this cluster with the Java"
+                            + " archive, or use --plugins none");
+        }
         var loader = new URLClassLoader("plugins", jars(directory), Plugin.class.getClassLoader());
         var plugins = new ArrayList<Plugin>();
         try {

@@ -1,13 +1,16 @@
 package dev.kaptan.standalone.container;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.platform.Platform;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +32,14 @@ public record NodeImageBuilder(
 
     private static final List<String> CONTEXT =
             List.of("Dockerfile", "bin", "image", "lib", "postgresql");
+
+    /** The part of the context that is a resource in the native executable. */
+    private static final List<String> EMBEDDED_CONTEXT =
+            List.of("Dockerfile", "image/node-entrypoint", "image/forwarder-entrypoint");
+
+    /** The archive for macOS has this file next to its own executable. */
+    private static final String LINUX_EXECUTABLE = "kaptan-linux";
+
     private static final String BASE_IMAGE = "debian:forky-slim";
     private static final Pattern SLOW_STEP = Pattern.compile("^Step (\\d+/\\d+) : RUN");
     private static final int REPORTED_LINES = 3;
@@ -64,8 +75,12 @@ public record NodeImageBuilder(
 
     /** Builds the image, unless the engine has one of these files. */
     public void build() throws IOException {
-        var files = files();
-        var source = digest(files);
+        var context =
+                installation.executable() == null
+                        ? installation.home()
+                        : unpackContext(installation.executable());
+        var files = files(context);
+        var source = digest(context, files);
         var previous = engine.image(name());
         if (previous != null && source.equals(previous.labels().get(SOURCE_LABEL))) {
             return;
@@ -76,7 +91,7 @@ public record NodeImageBuilder(
             engine.build(
                     new OuterEngine.Build(
                             name(), "node", arguments(), Map.of(SOURCE_LABEL, source)),
-                    TarArchives.of(installation.home(), files),
+                    TarArchives.of(context, files),
                     text -> {
                         output.append(text);
                         SLOW_STEP
@@ -125,27 +140,59 @@ public record NodeImageBuilder(
     }
 
     /** The distribution is built already, so that stage needs no image with Maven. */
-    private static Map<String, String> arguments() {
+    private Map<String, String> arguments() {
         var arguments = new HashMap<>(ProxyVariables.forContainers(System.getenv()));
         arguments.put("BUILD_IMAGE", BASE_IMAGE);
+        if (installation.executable() != null) {
+            arguments.put("NATIVE", "true");
+        }
         return arguments;
     }
 
-    private List<Path> files() throws IOException {
+    /** Writes the files that the native executable carries, and links the executable for Linux. */
+    private Path unpackContext(Path executable) throws IOException {
+        var forLinux =
+                Platform.current().isContainerHost()
+                        ? executable
+                        : executable.resolveSibling(LINUX_EXECUTABLE);
+        var architecture = engine.host().architecture();
+        if (!Files.exists(forLinux)
+                || !architecture.equals(
+                        GoArchitectures.architecture(System.getProperty("os.arch")))) {
+            throw new IllegalArgumentException(
+                    "the node image needs %s for Linux on %s: use the Java archive, or set %s to an image"
+                            .formatted(forLinux, architecture, OVERRIDE));
+        }
+        var context = installation.cacheDirectory().resolve("node-image");
+        for (var name : EMBEDDED_CONTEXT) {
+            var file = context.resolve(name);
+            Files.createDirectories(file.getParent());
+            try (var content = NodeImageBuilder.class.getResourceAsStream(name)) {
+                Files.copy(content, file, StandardCopyOption.REPLACE_EXISTING);
+            }
+            Files.setLastModifiedTime(file, Files.getLastModifiedTime(forLinux));
+        }
+        var link = Files.createDirectories(context.resolve("bin")).resolve("kaptan");
+        Files.deleteIfExists(link);
+        Files.createSymbolicLink(link, forLinux);
+        return context;
+    }
+
+    private static List<Path> files(Path context) throws IOException {
         var files = new ArrayList<Path>();
-        for (var name : CONTEXT) {
-            try (var tree = Files.walk(installation.home().resolve(name))) {
+        for (var path : CONTEXT.stream().map(context::resolve).filter(Files::exists).toList()) {
+            try (var tree = Files.walk(path)) {
                 tree.filter(Files::isRegularFile).sorted().forEach(files::add);
             }
         }
         return files;
     }
 
-    private String digest(List<Path> files) {
+    private static String digest(Path context, List<Path> files) {
         return Sha256.hex(
                 files.stream()
                         .map(file ->
-                                installation.home().relativize(file)
+                                context.relativize(file)
                                         + " "
                                         + file.toFile().length()
                                         + " "

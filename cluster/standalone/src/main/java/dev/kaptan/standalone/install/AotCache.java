@@ -38,7 +38,7 @@ public record AotCache(Installation installation) {
     }
 
     /** Returns the JVM options that load the cache; empty if it is missing or outdated. */
-    public List<String> jvmOptions() throws IOException {
+    List<String> jvmOptions() throws IOException {
         return isCurrent(file())
                 ? List.of(
                         "-XX:AOTCache=" + file(),
@@ -53,11 +53,12 @@ public record AotCache(Installation installation) {
     }
 
     /**
-     * Returns whether the cache must still be created; false after a failed attempt or with {@code
-     * KAPTAN_NO_AOT}.
+     * Returns whether the cache must still be created; false for the native executable, after a
+     * failed attempt or with {@code KAPTAN_NO_AOT}.
      */
     public boolean isMissing() throws IOException {
-        return System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
+        return installation.executable() == null
+                && System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
                 && !isCurrent(file())
                 && !isCurrent(failureMarker());
     }
@@ -70,7 +71,8 @@ public record AotCache(Installation installation) {
         long written = file.toFile().lastModified();
         return written > 0
                 && Stream.concat(
-                                Stream.of(installation.lib(), JvmCommandLineBuilder.java()),
+                                Stream.of(
+                                        installation.lib(), installation.commandLines().program()),
                                 DataDirectoryLayout.children(installation.lib()).stream()
                                         .map(installation.lib()::resolve))
                         .allMatch(input -> input.toFile().lastModified() <= written);
@@ -109,7 +111,8 @@ public record AotCache(Installation installation) {
         Files.deleteIfExists(partial);
         var command =
                 new ArrayList<>(
-                        new JvmCommandLineBuilder(installation).command(trainingOptions(partial)));
+                        new JvmCommandLineBuilder(installation)
+                                .command(trainingOptions(partial), CommandLineBuilder.MAIN_CLASS));
         command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
         command.add("train");
         int code =

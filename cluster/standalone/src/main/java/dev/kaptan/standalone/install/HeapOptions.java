@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The JVM options that size a cluster's heap and choose its garbage collector (ADR 70). */
-public final class HeapOptions {
+final class HeapOptions {
 
     /** The serial collector pauses for all of a full collection, which grows with the heap. */
     private static final long MAX_SERIAL_BYTES = 1L << 30;
@@ -41,7 +41,7 @@ public final class HeapOptions {
     private HeapOptions() {}
 
     /** Returns the options for a heap limit in bytes. */
-    public static List<String> of(long limit) {
+    static List<String> of(long limit) {
         var sizes =
                 Stream.of(
                         "-Xmx" + (limit >> 20) + "m",

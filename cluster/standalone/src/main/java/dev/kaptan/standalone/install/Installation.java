@@ -13,24 +13,33 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A Kaptan installation: a release archive or a built checkout. The start script describes it
- * through system properties.
+ * A Kaptan installation: the native executable, a release archive or a built checkout. The start
+ * script or the executable describes it through system properties.
  *
- * @param home holds {@code bin} and {@code lib}; it may be read-only
- * @param checkout the source tree, or null for an archive
+ * @param home holds {@code bin} and {@code lib}, or is the executable's directory; it may be
+ *     read-only
+ * @param checkout the source tree, or null for a release
+ * @param executable the native executable, or null if Kaptan runs on a JVM
  */
-public record Installation(Path home, @Nullable Path checkout) {
+public record Installation(Path home, @Nullable Path checkout, @Nullable Path executable) {
 
     /** The name of the cluster that commands use without {@code --name}. */
     public static final String DEFAULT_CLUSTER = "default";
 
     private static final String CHECKOUT_PREFIX = ".kaptan-";
 
+    /** Describes an installation that runs on a JVM. */
+    public Installation(Path home, @Nullable Path checkout) {
+        this(home, checkout, null);
+    }
+
     public static Installation current() {
         var checkout = System.getProperty("kaptan.checkout", "");
+        var executable = System.getProperty("kaptan.executable");
         return new Installation(
                 Path.of(System.getProperty("kaptan.home", "")).toAbsolutePath(),
-                checkout.isEmpty() ? null : Path.of(checkout));
+                checkout.isEmpty() ? null : Path.of(checkout),
+                executable == null ? null : Path.of(executable));
     }
 
     /** Returns the release, such as {@code 0.1.0}. */
@@ -43,9 +52,25 @@ public record Installation(Path home, @Nullable Path checkout) {
         return home.resolve("lib");
     }
 
-    /** Returns the script that starts the CLI. */
+    public CommandLineBuilder commandLines() {
+        return executable == null
+                ? new JvmCommandLineBuilder(this)
+                : new NativeCommandLineBuilder(executable);
+    }
+
+    /** Returns the script or the executable that starts the CLI. */
     public Path script() {
-        return checkout == null ? home.resolve("bin/kaptan") : checkout.resolve("kaptan");
+        if (checkout != null) {
+            return checkout.resolve("kaptan");
+        }
+        return executable == null ? home.resolve("bin/kaptan") : executable;
+    }
+
+    /** Returns the command that starts this build's CLI, even if its checkout has changed. */
+    public List<String> launcher() {
+        return executable == null
+                ? List.of("sh", home + "/bin/kaptan")
+                : List.of(executable.toString());
     }
 
     /** Returns how users invoke the CLI: {@code kaptan}, or {@code ./kaptan} in a checkout. */
@@ -100,7 +125,7 @@ public record Installation(Path home, @Nullable Path checkout) {
     }
 
     /** Returns a writable cache directory for this installation. It may not exist yet. */
-    Path cacheDirectory() {
+    public Path cacheDirectory() {
         return checkout != null && Files.isWritable(home)
                 ? home
                 : UserDirectories.cache()

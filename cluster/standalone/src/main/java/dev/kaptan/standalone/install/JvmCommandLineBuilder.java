@@ -12,19 +12,15 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the command lines of a cluster's JVM and of its supervisor. */
-public record JvmCommandLineBuilder(Installation installation) {
+/** Builds the command lines of Kaptan's JVMs. */
+record JvmCommandLineBuilder(Installation installation) implements CommandLineBuilder {
 
-    /** The main class of the CLI and of the cluster's JVM. */
-    public static final String MAIN_CLASS = "dev.kaptan.cli.Main";
-
-    /** The main class of the supervisor process. */
-    public static final String SUPERVISOR_CLASS = "dev.kaptan.standalone.supervisor.SupervisorMain";
-
-    /** Prefixes of the few jars that the supervisor needs to use the data directory. */
-    private static final List<String> SUPERVISOR_JARS =
+    /** Prefixes of the few jars that a helper needs, such as the supervisor. */
+    private static final List<String> HELPER_JARS =
             List.of(
                     "kaptan-standalone",
+                    "kaptan-cli-",
+                    "kaptan-linux",
                     "kaptan-cluster",
                     "kaptan-api-model",
                     "kaptan-helpers",
@@ -56,14 +52,47 @@ public record JvmCommandLineBuilder(Installation installation) {
                     // Stop each Spring context from reconfiguring the shared logging system.
                     "-Dorg.springframework.boot.logging.LoggingSystem=none");
 
-    /** Returns the command line up to and including the main class, without {@link HeapOptions}. */
-    public List<String> command(List<String> extraOptions) {
-        return command(extraOptions, MAIN_CLASS);
+    /** A suite ends before the optimizing compiler, or compiling ahead of need, would pay off. */
+    private static final List<String> TEST_SERVER_OPTIONS =
+            List.of(
+                    "-XX:+UseSerialGC",
+                    "-Xms256m",
+                    "-XX:MetaspaceSize=192m",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTReplayTraining");
+
+    @Override
+    public Path program() {
+        return Path.of(System.getProperty("java.home"), "bin", "java");
     }
 
-    /** Like {@link #command(List)}, for another program that can use the {@link AotCache}. */
-    public List<String> command(List<String> extraOptions, String mainClass) {
-        var command = new ArrayList<>(List.of(java().toString()));
+    @Override
+    public List<String> cluster(List<String> properties) throws IOException {
+        return command(withAotCache(properties), MAIN_CLASS);
+    }
+
+    @Override
+    public List<String> heapOptions(long limit) {
+        return HeapOptions.of(limit);
+    }
+
+    /** It uses the AOT cache if a cluster has created it, which takes longer than most suites. */
+    @Override
+    public List<String> testServer(List<String> properties, String mainClass) throws IOException {
+        var options = new ArrayList<>(TEST_SERVER_OPTIONS);
+        options.addAll(properties);
+        return command(withAotCache(options), mainClass);
+    }
+
+    private List<String> withAotCache(List<String> options) throws IOException {
+        return Stream.concat(options.stream(), new AotCache(installation).jvmOptions().stream())
+                .toList();
+    }
+
+    /** Returns a command line with all jars, up to and including the main class. */
+    List<String> command(List<String> extraOptions, String mainClass) {
+        var command = new ArrayList<>(List.of(program().toString()));
         command.addAll(OPTIONS);
         if (Platform.current().isContainerHost()) {
             command.add("-XX:TrimNativeHeapInterval=60000"); // needs glibc
@@ -89,15 +118,15 @@ public record JvmCommandLineBuilder(Installation installation) {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Returns the supervisor's command line up to and including its main class. */
-    public List<String> supervisorCommand() throws IOException {
+    @Override
+    public List<String> helper(String mainClass) throws IOException {
         var classPath =
                 DataDirectoryLayout.children(installation.lib()).stream()
-                        .filter(jar -> SUPERVISOR_JARS.stream().anyMatch(jar::startsWith))
+                        .filter(jar -> HELPER_JARS.stream().anyMatch(jar::startsWith))
                         .map(jar -> installation.lib().resolve(jar).toString())
                         .collect(Collectors.joining(File.pathSeparator));
         return List.of(
-                java().toString(),
+                program().toString(),
                 "-XX:+UseSerialGC",
                 "-Xms4m",
                 "-Xmx32m",
@@ -107,10 +136,6 @@ public record JvmCommandLineBuilder(Installation installation) {
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 classPath,
-                SUPERVISOR_CLASS);
-    }
-
-    public static Path java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java");
+                mainClass);
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.standalone.lifecycle;
 
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.install.AotCache;
-import dev.kaptan.standalone.install.JvmCommandLineBuilder;
+import dev.kaptan.standalone.install.CommandLineBuilder;
 import dev.kaptan.standalone.startup.InterruptNotice;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.SupervisorMain;
@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts a cluster's JVM under a supervisor and waits until it is ready. */
+/** Starts a cluster's process under a supervisor and waits until it is ready. */
 public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
 
     /** The prefix of the lines in which the CLI reports errors. */
@@ -35,12 +35,13 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     /**
      * Runs the cluster on this terminal until it is interrupted.
      *
-     * @return the exit code of the cluster's JVM
+     * @return the exit code of the cluster's process
      */
     public int runInForeground(ClusterProcessRole role, List<String> flags)
             throws IOException, InterruptedException {
         prepare(role);
-        return new SupervisorMain(cluster.directory(), role.command(), flags, jvm(List.of()), true)
+        return new SupervisorMain(
+                        cluster.directory(), role.command(), flags, clusterCommand(List.of()), true)
                 .run();
     }
 
@@ -53,12 +54,14 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
             throws IOException, InterruptedException {
         prepare(role);
         var installation = cluster.installation();
-        var command = new ArrayList<>(new JvmCommandLineBuilder(installation).supervisorCommand());
+        var command =
+                new ArrayList<>(
+                        installation.commandLines().helper(CommandLineBuilder.SUPERVISOR_CLASS));
         command.addAll(List.of(cluster.directory().toString(), role.command()));
         command.addAll(flags);
         command.add("--");
         command.addAll(
-                jvm(
+                clusterCommand(
                         List.of(
                                 "-Dlogback.configurationFile=logback-file.xml",
                                 "-Dkaptan.log=" + cluster.layout().log())));
@@ -93,10 +96,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
         }
     }
 
-    private List<String> jvm(List<String> options) throws IOException {
-        var all = new ArrayList<>(options);
-        all.addAll(new AotCache(cluster.installation()).jvmOptions());
-        return new JvmCommandLineBuilder(cluster.installation()).command(all);
+    private List<String> clusterCommand(List<String> properties) throws IOException {
+        return cluster.installation().commandLines().cluster(properties);
     }
 
     /** Waits until a starting cluster is ready; see {@link #start}. */

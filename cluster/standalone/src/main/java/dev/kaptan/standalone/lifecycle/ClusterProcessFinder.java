@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.lifecycle;
 
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.install.CommandLineBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,28 +16,28 @@ import java.util.regex.Pattern;
  */
 record ClusterProcessFinder(DataDirectoryLayout layout) {
 
-    private static final String PACKAGE = " dev\\.kaptan\\.cli\\.";
+    private static final String MAIN = " " + Pattern.quote(CommandLineBuilder.MAIN_CLASS);
+    private static final String SUPERVISOR =
+            " " + Pattern.quote(CommandLineBuilder.SUPERVISOR_CLASS);
 
-    /** Returns the cluster's JVM, or null. */
+    /** Returns the cluster's process, or null. */
     @Nullable ProcessHandle cluster() {
         return find(
                 layout.clusterPid(),
-                "Main (?:run|node|run-store) --data-dir (.+?)(?: --[a-z].*)?$");
+                MAIN + " (?:run|node|run-store) --data-dir (.+?)(?: --[a-z].*)?$");
     }
 
     /**
-     * Returns the supervisor's JVM; null if there is none or the cluster runs in the foreground.
+     * Returns the supervisor's process; null if there is none or the cluster runs in the
+     * foreground.
      */
     @Nullable ProcessHandle supervisor() {
-        return find(
-                layout.supervisorPid(),
-                "supervisor\\.SupervisorMain (.+?) (?:run|node|run-store) --");
+        return find(layout.supervisorPid(), SUPERVISOR + " (.+?) (?:run|node|run-store) --");
     }
 
     static ClusterProcessRole roleOf(ProcessHandle cluster) {
         var command =
-                Pattern.compile(PACKAGE + "Main (\\S+)")
-                        .matcher(cluster.info().commandLine().orElse(""));
+                Pattern.compile(MAIN + " (\\S+)").matcher(cluster.info().commandLine().orElse(""));
         return switch (command.find() ? command.group(1) : "") {
             case "node" -> ClusterProcessRole.NODE;
             case "run-store" -> ClusterProcessRole.STORE;
@@ -52,9 +53,7 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
             if (process == null) {
                 return null;
             }
-            var command =
-                    Pattern.compile(PACKAGE + pattern)
-                            .matcher(process.info().commandLine().orElse(""));
+            var command = Pattern.compile(pattern).matcher(process.info().commandLine().orElse(""));
             return command.find() && Files.isSameFile(Path.of(command.group(1)), layout.directory())
                     ? process
                     : null;

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.metrics;
 
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.NativeImage;
 import dev.kaptan.service.metrics.ProcessMetrics;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -45,9 +46,11 @@ public final class ServiceMetrics implements AutoCloseable {
             return;
         }
         processMetricsBound = true;
+        if (!NativeImage.ACTIVE) { // its collector sends no notifications
+            listeners.own(new JvmGcMetrics()).bindTo(meters);
+            listeners.own(new JvmHeapPressureMetrics()).bindTo(meters);
+        }
         List.<MeterBinder>of(
-                        listeners.own(new JvmGcMetrics()),
-                        listeners.own(new JvmHeapPressureMetrics()),
                         new JvmMemoryMetrics(),
                         new JvmThreadMetrics(),
                         new JvmInfoMetrics(),

@@ -8,7 +8,7 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.MemorySize;
-import dev.kaptan.standalone.install.HeapOptions;
+import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.platform.Platform;
 
@@ -27,27 +27,27 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The process that {@code kaptan up}, {@code join} and {@code store} start. It locks the data
- * directory, then runs the cluster's JVM under a {@link Supervisor}.
+ * directory, then runs the cluster's process under a {@link Supervisor}.
  *
- * @param command the hidden CLI command that the cluster's JVM runs
+ * @param command the hidden CLI command that the cluster's process runs
  * @param flags in the form {@code --name=value}; restarts omit them and use the saved options
- * @param jvm the cluster's command line up to and including its main class
+ * @param process the cluster's command line up to and including its main class
  * @param foreground whether the cluster logs to this process's terminal
  */
 public record SupervisorMain(
         Path dataDirectory,
         String command,
         List<String> flags,
-        List<String> jvm,
+        List<String> process,
         boolean foreground) {
 
     /** The line that a background supervisor prints once its control socket accepts requests. */
     public static final String LISTENING = "supervisor: listening";
 
     /**
-     * Runs the supervisor, and exits with the last exit code of the cluster's JVM.
+     * Runs the supervisor, and exits with the last exit code of the cluster's process.
      *
-     * @param args {@code DATA-DIR COMMAND [FLAG=VALUE]... -- JAVA [OPTION]... MAIN-CLASS}
+     * @param args {@code DATA-DIR COMMAND [FLAG=VALUE]... -- PROGRAM [OPTION]... MAIN-CLASS}
      */
     public static void main(String[] args) throws InterruptedException {
         Platform.current().detach();
@@ -143,8 +143,8 @@ public record SupervisorMain(
     ProcessBuilder child(boolean restart) throws IOException {
         var given = restart ? List.<String>of() : flags;
         var config = processSettings(given);
-        var args = new ArrayList<>(jvm);
-        args.addAll(1, HeapOptions.of(heapBytes(config)));
+        var args = new ArrayList<>(process);
+        args.addAll(1, Installation.current().commandLines().heapOptions(heapBytes(config)));
         args.addAll(List.of(command, "--data-dir", dataDirectory.toString()));
         args.addAll(given);
         var builder = new ProcessBuilder(args).inheritIO();

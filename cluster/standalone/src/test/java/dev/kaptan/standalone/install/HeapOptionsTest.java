@@ -15,7 +15,9 @@ class HeapOptionsTest {
     @CsvSource({"256, Serial", "1024, Serial", "1025, G1", "65536, G1"})
     void theJvmAcceptsTheOptionsAndUsesTheCollector(long mebibytes, String collector)
             throws Exception {
-        var command = new ArrayList<>(List.of(JvmCommandLineBuilder.java().toString()));
+        var command =
+                new ArrayList<>(
+                        List.of(Installation.current().commandLines().program().toString()));
         command.addAll(HeapOptions.of(mebibytes << 20));
         command.addAll(List.of("-Xlog:gc", "-version"));
 

@@ -2,8 +2,8 @@ package dev.kaptan.standalone.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.standalone.install.CommandLineBuilder;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.install.JvmCommandLineBuilder;
 import dev.kaptan.standalone.platform.BootService;
 
 import org.junit.jupiter.api.AfterEach;
@@ -59,22 +59,44 @@ class ClusterStopperTest {
 
     @Test
     void stopsAClusterThatHasNoSupervisor() throws Exception {
-        start("", JvmCommandLineBuilder.MAIN_CLASS, cluster().directory().resolve("."));
+        start("", CommandLineBuilder.MAIN_CLASS, cluster().directory().resolve("."));
         assertThat(cluster().state().phase()).isEqualTo(ClusterState.Phase.RUNNING);
         assertThat(new ClusterStopper(cluster()).stop(events::add)).isTrue();
         assertThat(process.waitFor()).isEqualTo(143);
     }
 
+    /** It would restart a cluster that is stopped without it. */
+    @Test
+    void findsTheSupervisor() throws Exception {
+        var data = Files.createDirectories(cluster().layout().run()).getParent();
+        process =
+                new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                "echo; read line",
+                                CommandLineBuilder.SUPERVISOR_CLASS,
+                                data.toString(),
+                                "run",
+                                "--",
+                                "java")
+                        .start();
+        assertThat(process.getInputStream().read()).isEqualTo('\n');
+        Files.writeString(cluster().layout().supervisorPid(), process.pid() + "\n");
+
+        assertThat(new ClusterProcessFinder(cluster().layout()).supervisor())
+                .isEqualTo(process.toHandle());
+    }
+
     @Test
     void leavesAloneAProcessThatReusedThePid() throws Exception {
-        start("", JvmCommandLineBuilder.MAIN_CLASS, directory.resolve("my data 2"));
+        start("", CommandLineBuilder.MAIN_CLASS, directory.resolve("my data 2"));
         assertThat(new ClusterStopper(cluster()).stop(events::add)).isFalse();
         assertThat(process.isAlive()).isTrue();
     }
 
     @Test
     void resumesAPausedClusterToStopIt() throws Exception {
-        start("", JvmCommandLineBuilder.MAIN_CLASS, cluster().directory());
+        start("", CommandLineBuilder.MAIN_CLASS, cluster().directory());
         assertThat(new ClusterPauser(cluster()).pause()).isTrue();
         assertThat(cluster().state().phase()).isEqualTo(ClusterState.Phase.PAUSED);
         assertThat(new ClusterStopper(cluster()).stop(events::add)).isTrue();
@@ -85,7 +107,7 @@ class ClusterStopperTest {
     /** The service manager would otherwise take the kill for a failure and restart the cluster. */
     @Test
     void notifiesTheBootServiceBeforeItKillsAHungCluster() throws Exception {
-        start(IGNORES_TERM, JvmCommandLineBuilder.MAIN_CLASS, cluster().directory());
+        start(IGNORES_TERM, CommandLineBuilder.MAIN_CLASS, cluster().directory());
         var service =
                 new BootService() {
                     @Override

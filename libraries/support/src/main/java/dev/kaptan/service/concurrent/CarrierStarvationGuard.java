@@ -32,25 +32,58 @@ public final class CarrierStarvationGuard {
 
     private CarrierStarvationGuard() {}
 
+    /** The number of threads on which virtual threads run. */
+    public interface Carriers {
+        int count() throws ReflectiveOperationException;
+
+        void resize(int count) throws ReflectiveOperationException;
+    }
+
+    /** Uses an interface that is new in Java 24, while this library also runs on Java 21. */
+    private static final class JvmCarriers implements Carriers {
+        @Override
+        public int count() throws ReflectiveOperationException {
+            return (int)
+                    type().getMethod("getParallelism")
+                            .invoke(ManagementFactory.getPlatformMXBean(type()));
+        }
+
+        @Override
+        public void resize(int count) throws ReflectiveOperationException {
+            type().getMethod("setParallelism", int.class)
+                    .invoke(ManagementFactory.getPlatformMXBean(type()), count);
+        }
+
+        private static Class<? extends PlatformManagedObject> type() throws ClassNotFoundException {
+            return Class.forName("jdk.management.VirtualThreadSchedulerMXBean")
+                    .asSubclass(PlatformManagedObject.class);
+        }
+    }
+
     /** Starts the JVM's guard unless it is running. Does nothing before Java 24. */
     public static void start() {
+        start(new JvmCarriers());
+    }
+
+    /** Like {@link #start()}, for a runtime without the JVM's management beans. */
+    public static void start(Carriers carriers) {
         if (BlockingIoThreads.usesVirtualThreads(Runtime.version()) && !STARTED.getAndSet(true)) {
             var thread =
                     Thread.ofPlatform()
                             .name("carrier-starvation-guard")
                             .daemon()
                             .inheritInheritableThreadLocals(false)
-                            .unstarted(CarrierStarvationGuard::run);
+                            .unstarted(() -> run(carriers));
             thread.setContextClassLoader(null); // the thread outlives a test's class loader
             thread.start();
         }
     }
 
-    private static void run() {
+    private static void run(Carriers carriers) {
         try {
             while (true) {
                 Thread.sleep(PERIOD);
-                check(PERIOD);
+                check(PERIOD, carriers);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -59,31 +92,30 @@ public final class CarrierStarvationGuard {
         }
     }
 
+    static void check(Duration timeout) throws InterruptedException, ReflectiveOperationException {
+        check(timeout, new JvmCarriers());
+    }
+
     /**
      * Doubles the carriers until a new virtual thread runs within the timeout, then restores them.
      */
-    static void check(Duration timeout) throws InterruptedException, ReflectiveOperationException {
+    private static void check(Duration timeout, Carriers scheduler)
+            throws InterruptedException, ReflectiveOperationException {
         if (probe(1, timeout)) {
             return;
         }
-        // The interface is new in Java 24, and this library also runs on Java 21.
-        var type =
-                Class.forName("jdk.management.VirtualThreadSchedulerMXBean")
-                        .asSubclass(PlatformManagedObject.class);
-        var scheduler = ManagementFactory.getPlatformMXBean(type);
-        var setParallelism = type.getMethod("setParallelism", int.class);
-        int normal = (int) type.getMethod("getParallelism").invoke(scheduler);
+        int normal = scheduler.count();
         int carriers = normal;
         try {
             for (int burst = FIRST_BURST; carriers < MAX_CARRIERS; burst *= 2) {
                 carriers = Math.min(2 * carriers, MAX_CARRIERS);
-                setParallelism.invoke(scheduler, carriers);
+                scheduler.resize(carriers);
                 if (probe(burst, timeout)) {
                     break;
                 }
             }
         } finally {
-            setParallelism.invoke(scheduler, normal);
+            scheduler.resize(normal);
         }
         // Log last: a starved thread may hold a lock that logging needs.
         log().info(
