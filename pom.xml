@@ -64,6 +64,7 @@
     <module>junit/runtime</module>
     <module>junit/bundle</module>
     <module>cli</module>
+    <module>cli/native</module>
     <module>cli/archive</module>
     <module>testing/containers</module>
     <module>testing/differential</module>

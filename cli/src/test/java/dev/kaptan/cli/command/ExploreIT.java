@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.UpstreamProcess;
+import dev.kaptan.cli.it.LaunchedCluster;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Test;
@@ -29,8 +30,7 @@ class ExploreIT {
     private static final Path PROJECT =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
     private static final String OPERATOR = PROJECT.resolve("greeting_operator.py").toString();
-    private static final String KAPTAN =
-            Path.of("target/kaptan/bin/kaptan").toAbsolutePath().toString();
+    private static final String KAPTAN = LaunchedCluster.DIST.resolve("bin/kaptan").toString();
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @TempDir private Path work;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cli.it.LaunchedCluster;
 import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
@@ -32,8 +33,7 @@ import java.util.stream.Stream;
 /** Starts the programs of {@code kaptan envtest} with fabric8's kube-api-test. */
 class EnvtestIT {
 
-    private static final Installation BUILT =
-            new Installation(Path.of("target/kaptan").toAbsolutePath(), null);
+    private static final Installation BUILT = new Installation(LaunchedCluster.DIST, null);
 
     private static final String WEB =
             """
@@ -108,8 +108,7 @@ class EnvtestIT {
     @BeforeEach
     void writeThePrograms() throws Exception {
         root = temporary.resolve("it's here");
-        folder =
-                Path.of(run("sh", BUILT.script(), "envtest", "use", "1.34.x", "--directory", root));
+        folder = Path.of(run(BUILT.script(), "envtest", "use", "1.34.x", "--directory", root));
     }
 
     /** Returns the output, and that of standard error. */

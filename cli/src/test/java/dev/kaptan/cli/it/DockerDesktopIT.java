@@ -53,11 +53,7 @@ class DockerDesktopIT {
         var script =
                 "chmod 755 . && mkdir home && chown %s home && cp -a \"$0\" kaptan && chmod -R a+rX"
                         + " kaptan && chmod 755 kaptan/bin/kaptan";
-        ExternalCommand.of(
-                        "sh",
-                        "-c",
-                        script.formatted(NOBODY),
-                        LaunchedCluster.ROOT + "/cli/target/kaptan")
+        ExternalCommand.of("sh", "-c", script.formatted(NOBODY), LaunchedCluster.DIST.toString())
                 .in(directory)
                 .run(TIMEOUT)
                 .orThrow();

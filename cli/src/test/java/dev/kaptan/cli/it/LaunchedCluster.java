@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.cluster.FreePorts;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
@@ -7,6 +9,7 @@ import dev.kaptan.testing.ExternalCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +27,15 @@ public final class LaunchedCluster implements TestCluster {
 
     static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
+    /** The build under test: the checkout's, unless {@code KAPTAN_DIST} names another. */
+    public static final Path DIST =
+            ROOT.resolve(System.getenv().getOrDefault("KAPTAN_DIST", "cli/target/kaptan"));
+
     /** The first start after a build includes the JVM training run. */
     private static final Duration START = Duration.ofMinutes(10);
+
+    private static final Pattern NOT_IN_THE_EXECUTABLE =
+            Pattern.compile("Missing\\w+RegistrationError|UnsupportedFeatureError");
 
     private final Path dataDirectory;
     private final FreePorts ports;
@@ -140,7 +151,7 @@ public final class LaunchedCluster implements TestCluster {
 
     private Map<String, String> launcherEnvironment() {
         var environment = new HashMap<>(settings);
-        environment.put("KAPTAN_DIST", ROOT.resolve("cli/target/kaptan").toString());
+        environment.put("KAPTAN_DIST", DIST.toString());
         return environment;
     }
 
@@ -250,11 +261,32 @@ public final class LaunchedCluster implements TestCluster {
 
     @Override
     public void close() {
+        var output =
+                Stream.of("logs/kaptan.log", "logs/stdout.log")
+                        .map(dataDirectory::resolve)
+                        .filter(Files::isReadable)
+                        .map(LaunchedCluster::readLatin1)
+                        .toList();
         launcher("reset");
         try {
             backingStore.close();
         } catch (Exception e) {
             throw new AssertionError("what the cluster stood on cannot be ended", e);
+        }
+        // A loop over many objects survives these errors, so the test itself may have passed.
+        assertThat(
+                        output.stream()
+                                .flatMap(String::lines)
+                                .filter(NOT_IN_THE_EXECUTABLE.asPredicate()))
+                .isEmpty();
+    }
+
+    /** Reads a log in which a killed process may have left half a character. */
+    private static String readLatin1(Path log) {
+        try {
+            return Files.readString(log, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

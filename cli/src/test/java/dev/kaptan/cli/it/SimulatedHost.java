@@ -190,7 +190,7 @@ final class SimulatedHost implements AutoCloseable {
 
     private ExternalCommand command(List<String> command) {
         return ExternalCommand.of(inside(command))
-                .with(Map.of("KAPTAN_DIST", LaunchedCluster.ROOT + "/cli/target/kaptan"));
+                .with(Map.of("KAPTAN_DIST", LaunchedCluster.DIST.toString()));
     }
 
     @Override

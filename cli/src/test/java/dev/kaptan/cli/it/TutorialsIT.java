@@ -43,7 +43,7 @@ class TutorialsIT {
                 """
                 #!/bin/sh
                 [ "$1" != up ] || set -- "$@" --port %d --state-port %d
-                exec sh "$BUILD/bin/kaptan" "$@"
+                exec "$BUILD/bin/kaptan" "$@"
                 """
                         .formatted(ports.api(), ports.state()));
         Files.setPosixFilePermissions(kaptan, PosixFilePermissions.fromString("rwx------"));
@@ -97,10 +97,7 @@ class TutorialsIT {
                 .with(
                         Map.of(
                                 "PATH", home.resolve("bin") + ":" + System.getenv("PATH"),
-                                "BUILD",
-                                        LaunchedCluster.ROOT
-                                                .resolve("cli/target/kaptan")
-                                                .toString(),
+                                "BUILD", LaunchedCluster.DIST.toString(),
                                 "XDG_DATA_HOME", home.resolve("data").toString(),
                                 "XDG_CACHE_HOME", home.resolve("cache").toString(),
                                 "KUBECONFIG", home.resolve("kubeconfig").toString(),

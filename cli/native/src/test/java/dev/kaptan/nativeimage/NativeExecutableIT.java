@@ -1,0 +1,197 @@
+package dev.kaptan.nativeimage;
+
+import static dev.kaptan.testing.Polling.await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.service.tls.TlsContexts;
+import dev.kaptan.standalone.install.CommandLineBuilder;
+import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.FreePort;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Uses a lone copy of the executable. Runs only with {@code -P native}, which builds it. */
+@Tag("smoke")
+@Tag("robustness")
+class NativeExecutableIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final int MAX_CONNECTIONS = 4000;
+    private static final Path JVM = Path.of("../target/kaptan/bin/kaptan").toAbsolutePath();
+
+    @TempDir Path home;
+    private Path executable;
+    private Path data;
+
+    @BeforeEach
+    void install() throws IOException {
+        var built =
+                Path.of(System.getenv().getOrDefault("KAPTAN_DIST", "target/kaptan"), "bin/kaptan");
+        executable = Files.createDirectory(home.resolve("my tools")).resolve("kaptan");
+        Files.copy(built, executable, StandardCopyOption.COPY_ATTRIBUTES);
+        data = home.resolve("data");
+    }
+
+    @AfterEach
+    void reset() {
+        run(executable, "reset");
+    }
+
+    private ExternalCommand.Result run(Path program, String... arguments) {
+        var command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--data-dir", data.toString()));
+        return ExternalCommand.of(command.toArray(String[]::new))
+                .with(
+                        Map.of(
+                                "HOME",
+                                home.toString(),
+                                "KAPTAN_NO_AOT",
+                                "yes",
+                                "JAVA_HOME",
+                                System.getProperty("java.home")))
+                .run(TIMEOUT);
+    }
+
+    private ExternalCommand.Result up(Path program, String... options) {
+        var ports =
+                Stream.of(
+                        "up",
+                        "--engine=simulated",
+                        "--port=" + FreePort.any(),
+                        "--state-port=" + FreePort.any());
+        return run(program, Stream.concat(ports, Stream.of(options)).toArray(String[]::new));
+    }
+
+    private ExternalCommand kubectl(String arguments) {
+        return ExternalCommand.of(("kubectl " + arguments).split(" "))
+                .with(Map.of("KUBECONFIG", data.resolve("kubeconfig").toString()));
+    }
+
+    private String get(String arguments) {
+        return kubectl(arguments).run(TIMEOUT).orThrow();
+    }
+
+    private ProcessHandle process(String name) throws IOException {
+        var pid = Files.readString(data.resolve("run/" + name + ".pid")).strip();
+        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    }
+
+    @Test
+    void runsAClusterWithoutJava() throws IOException {
+        assertThat(up(executable).orThrow()).contains("1 of 1 nodes ready");
+        get("create deployment web --image=nginx --replicas=3");
+        get("rollout status deployment/web");
+
+        for (var name : List.of("supervisor", "kaptan")) {
+            assertThat(process(name).info().command()).hasValue(executable.toRealPath().toString());
+        }
+        assertThat(get("get --raw /metrics")).contains("apiserver_request_total");
+        assertThat(get("get --raw /ui/")).contains("<html");
+        assertThat(get("get --raw /swagger-ui/swagger-ui-bundle.js")).contains("SwaggerUIBundle");
+        assertThat(run(executable, "status").orThrow()).contains("node-1 Ready");
+        assertThat(data.resolve("logs/stdout.log")).content().doesNotContain("Error", "Exception");
+    }
+
+    @Test
+    void aClusterMovesBetweenTheFormsWithARestart() throws IOException {
+        up(executable).orThrow();
+        get("create secret generic first --from-literal=form=native");
+
+        run(JVM, "restart").orThrow();
+        assertThat(process("kaptan").info().command().orElseThrow()).endsWith("/java");
+        get("create secret generic second --from-literal=form=jvm");
+
+        run(executable, "restart").orThrow();
+        assertThat(process("kaptan").info().command()).hasValue(executable.toRealPath().toString());
+        assertThat(get("get secrets -o jsonpath={..form}")).isEqualTo("bmF0aXZl anZt");
+    }
+
+    @Test
+    void aProcessThatRunsOutOfHeapRestartsWithEveryAcknowledgedWrite() throws IOException {
+        up(executable).orThrow();
+        get("create configmap before");
+        run(executable, "down").orThrow();
+        // Kaptan's limits protect every heap size that --memory accepts, so this one is smaller.
+        var supervisor =
+                ExternalCommand.of(
+                        executable.toString(),
+                        CommandLineBuilder.SUPERVISOR_CLASS,
+                        data.toString(),
+                        "run",
+                        "--",
+                        executable.toString(),
+                        "-Xmx40m",
+                        "-Xmn4m",
+                        CommandLineBuilder.MAIN_CLASS);
+        try (var _ = supervisor.start()) {
+            await(TIMEOUT)
+                    .until(() -> kubectl("create configmap kept").run(TIMEOUT).exitCode() == 0);
+            var exhausted = process("kaptan");
+
+            connectUntilItExits(exhausted);
+
+            await(TIMEOUT).until(() -> !exhausted.isAlive());
+            await(TIMEOUT)
+                    .until(() -> kubectl("get configmap before kept").run(TIMEOUT).exitCode() == 0);
+            assertThat(run(executable, "status").output()).contains("restarts 1", "memory");
+        }
+    }
+
+    /** Each idle connection holds about 20 KB of the heap. */
+    private void connectUntilItExits(ProcessHandle server) throws IOException {
+        var url = URI.create(get("config view -o jsonpath={..server}"));
+        var sockets = new ArrayList<Socket>();
+        try {
+            while (server.isAlive() && sockets.size() < MAX_CONNECTIONS) {
+                var socket =
+                        TlsContexts.insecure()
+                                .getSocketFactory()
+                                .createSocket(url.getHost(), url.getPort());
+                sockets.add(socket);
+                socket.getOutputStream().write("GET /version HTTP/1.1\r\n".getBytes(UTF_8));
+            }
+        } catch (IOException exited) {
+            // The caller checks that it has.
+        } finally {
+            for (var socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void pluginsAreRefusedInOneLine() {
+        var result = up(executable, "--plugins", home.toString());
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.errors().lines())
+                .singleElement()
+                .asString()
+                .contains("cannot load plugins", "Java archive");
+    }
+
+    @Test
+    void theUsersArgumentsAreNotTakenForOptionsOfTheRuntime() {
+        assertThat(run(executable, "version", "-Xmx1m").errors()).contains("-Xmx1m");
+    }
+}
