@@ -16,8 +16,10 @@ release:
 
 files:
   artifacts:
-    - path: target/archives/ubuntu-24.04/kaptan-{{projectVersion}}.tar.gz
-    - path: target/archives/ubuntu-24.04/kaptan-{{projectVersion}}.zip
-    - path: target/archives/ubuntu-24.04/kaptan-{{projectVersion}}.cdx.json
-    - path: target/archives/ubuntu-24.04/kaptan-{{projectVersion}}-linux-amd64.tar.gz
-    - path: target/archives/ubuntu-24.04-arm/kaptan-{{projectVersion}}-linux-aarch64.tar.gz
+    - path: target/archives/java/kaptan-{{projectVersion}}.tar.gz
+    - path: target/archives/java/kaptan-{{projectVersion}}.zip
+    - path: target/archives/java/kaptan-{{projectVersion}}.cdx.json
+    - path: target/archives/linux-amd64/kaptan-{{projectVersion}}-linux-amd64.tar.gz
+    - path: target/archives/linux-aarch64/kaptan-{{projectVersion}}-linux-aarch64.tar.gz
+    - path: target/archives/darwin-amd64/kaptan-{{projectVersion}}-darwin-x86_64.tar.gz
+    - path: target/archives/darwin-aarch64/kaptan-{{projectVersion}}-darwin-aarch64.tar.gz

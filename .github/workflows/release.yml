@@ -9,10 +9,7 @@ permissions:
 
 jobs:
   archives:
-    strategy:
-      matrix:
-        runner: [ubuntu-24.04, ubuntu-24.04-arm]
-    runs-on: ${{ matrix.runner }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -24,12 +21,39 @@ jobs:
       - run: mvn -B -ntp verify
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.runner }}
+          name: java
           path: cli/archive/target/kaptan-*
           if-no-files-found: error
 
+  # The executable needs the C library of its builder or a newer one, so these are the oldest runners.
+  linux:
+    strategy:
+      matrix:
+        include:
+          - {runner: ubuntu-22.04, arch: amd64}
+          - {runner: ubuntu-22.04-arm, arch: aarch64}
+    uses: ./.github/workflows/native.yml
+    with:
+      runner: ${{ matrix.runner }}
+      name: linux-${{ matrix.arch }}
+
+  # The builder needs more memory than the standard macOS runners have. Later GraalVM releases have no build for Intel Macs.
+  macos:
+    needs: linux
+    strategy:
+      matrix:
+        include:
+          - {runner: macos-15-large, arch: amd64, graalvm: 25.0.1}
+          - {runner: macos-15-xlarge, arch: aarch64, graalvm: "25"}
+    uses: ./.github/workflows/native.yml
+    with:
+      runner: ${{ matrix.runner }}
+      name: darwin-${{ matrix.arch }}
+      graalvm: ${{ matrix.graalvm }}
+      linux: linux-${{ matrix.arch }}
+
   publish:
-    needs: archives
+    needs: [archives, macos]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -16,6 +16,7 @@
 
   <properties>
     <archive.name>kaptan-${project.version}</archive.name>
+    <archive.os>linux</archive.os>
   </properties>
 
   <dependencies>
@@ -135,67 +136,44 @@
   </build>
 
   <profiles>
-    <!-- jlink builds a runtime for the system that it runs on. -->
     <profile>
-      <id>linux-runtime</id>
+      <id>macos</id>
       <activation>
         <os>
-          <name>linux</name>
+          <family>mac</family>
         </os>
       </activation>
+      <properties>
+        <archive.os>darwin</archive.os>
+      </properties>
+    </profile>
+    <!-- The executable is for the system that builds it. -->
+    <profile>
+      <id>native</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-native</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>previous-runtime</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>jlink</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${jdk.bin}jlink</executable>
-                  <arguments>
-                    <argument>-J-XX:TieredStopAtLevel=1</argument>
-                    <argument>--add-modules=java.se,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs</argument>
-                    <argument>--no-header-files</argument>
-                    <argument>--no-man-pages</argument>
-                    <argument>--generate-cds-archive</argument>
-                    <argument>--output=${project.build.directory}/runtime</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
               <execution>
-                <id>linux</id>
+                <id>native</id>
                 <phase>package</phase>
                 <goals>
                   <goal>single</goal>
                 </goals>
                 <configuration>
-                  <finalName>${archive.name}-linux-${os.arch}</finalName>
+                  <finalName>${archive.name}-${archive.os}-${os.arch}</finalName>
                   <descriptors>
-                    <descriptor>src/assembly/linux.xml</descriptor>
+                    <descriptor>src/assembly/native.xml</descriptor>
                   </descriptors>
                 </configuration>
               </execution>

@@ -6,7 +6,34 @@
     <format>zip</format>
   </formats>
   <baseDirectory>${archive.name}</baseDirectory>
-  <componentDescriptors>
-    <componentDescriptor>src/assembly/files.xml</componentDescriptor>
-  </componentDescriptors>
+  <fileSets>
+    <fileSet>
+      <directory>../src/main/dist</directory>
+      <outputDirectory/>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>../target/kaptan</directory>
+      <outputDirectory/>
+      <includes>
+        <include>lib/*.jar</include>
+        <include>postgresql/*.jar</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+  </fileSets>
+  <files>
+    <file>
+      <source>../../Dockerfile</source>
+    </file>
+    <file>
+      <source>../../README.md</source>
+    </file>
+    <file>
+      <source>../../CHANGELOG.md</source>
+    </file>
+    <file>
+      <source>../../LICENSE</source>
+    </file>
+  </files>
 </assembly>

@@ -3,8 +3,6 @@ package dev.kaptan.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,8 +28,6 @@ class ArchiveIT {
 
     private static final String NAME = System.getProperty("kaptan.archive");
     private static final Path TARGET = Path.of("target").toAbsolutePath();
-    private static final String LINUX =
-            NAME + "-linux-" + System.getProperty("os.arch") + ".tar.gz";
 
     @TempDir Path directory;
 
@@ -102,15 +98,6 @@ class ArchiveIT {
     void theGenericArchiveRunsAClusterOnAnInstalledJava() throws Exception {
         unpack(NAME + ".tar.gz");
         runsACluster(System.getProperty("java.home"));
-    }
-
-    @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "built on Linux only")
-    void theLinuxArchiveRunsAClusterOnItsOwnRuntime() throws Exception {
-        unpack(LINUX);
-        var doctor = run("", "sh", "-c", "\"$0\" doctor || true", script().toString());
-        assertThat(doctor).contains("my tools/" + NAME + "/runtime");
-        runsACluster("");
     }
 
     @Test

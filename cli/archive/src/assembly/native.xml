@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>native</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <baseDirectory>${archive.name}</baseDirectory>
+  <fileSets>
+    <!-- On macOS, the release workflow adds kaptan-linux for the node image. -->
+    <fileSet>
+      <directory>../native/target/kaptan</directory>
+      <outputDirectory/>
+      <includes>
+        <include>bin/kaptan</include>
+        <include>bin/kaptan-linux</include>
+      </includes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>../..</directory>
+      <outputDirectory/>
+      <includes>
+        <include>README.md</include>
+        <include>CHANGELOG.md</include>
+        <include>LICENSE</include>
+      </includes>
+    </fileSet>
+  </fileSets>
+</assembly>
