@@ -56,12 +56,14 @@ class ConfigurationReferenceTest {
             | `KAPTAN_NO_AOT` | If not empty, the AOT cache that speeds up starts is not used |
             | `KAPTAN_ENVTEST_CONTROLLERS` | Adds [controllers](../how-to/envtest.md#add-controllers-and-pods) to the API server of `kaptan envtest`: `true` for garbage collection and namespace deletion, `all`, or their names |
             | `KAPTAN_TIERED` | Highest JIT tier, from 1 to 4. The default is 4 |
+            | `KAPTAN_GC_LOG` | If set, a cluster of the [native executable](../how-to/native.md) writes each garbage collection to `logs/stdout.log` |
             | `KAPTAN_UNITS` | Directory in which `kaptan autostart` writes systemd units |
             | `KAPTAN_DIST` | Build that `./kaptan` runs instead of the checkout's own |
             | `KAPTAN_NODE_IMAGE` | Image of a [cluster in a container](../how-to/cluster-in-a-container.md), in place of the one that Kaptan builds |
             | `KAPTAN_PUBLISH_PORTS` | `false` keeps such a cluster from publishing the ports of Services |
             | `KAPTAN_NODE_CONTAINER`, `KAPTAN_HOST_COMMAND` | Set by Kaptan inside that container |
-            | `JAVA_HOME` | Java 25 or newer, unless the archive includes a runtime |
+            | `KAPTAN_CHECKOUT` | Set by `./kaptan` to its directory |
+            | `JAVA_HOME` | Java 25 or newer. The native executable needs none |
             | `DOCKER_HOST`, `DOCKER_CONTEXT`, `DOCKER_CONFIG` | Select the [Docker engine](../how-to/container-engine.md), as for the `docker` command |
             | `KUBECONFIG` | File that `kaptan kubeconfig --merge` changes |
             | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the AOT cache |

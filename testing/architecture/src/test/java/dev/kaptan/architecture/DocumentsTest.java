@@ -124,14 +124,17 @@ class DocumentsTest {
             if (!line.startsWith("|") || header.isEmpty()) {
                 header = line.startsWith("|") ? cells : List.of();
             } else if (ratio > 0 && cells.get(ratio).matches("[\\d.]+")) {
-                double quotient = number(cells.get(ratio - 1)) / number(cells.get(ratio - 2));
-                assertThat(number(cells.get(ratio)))
-                        .as(line)
-                        .isCloseTo(
-                                header.get(ratio - 2).startsWith("Kaptan")
-                                        ? 1 / quotient
-                                        : quotient,
-                                within(0.0051));
+                // A second ratio compares its own column with the same baseline.
+                for (int column : List.of(ratio, header.lastIndexOf("Ratio"))) {
+                    double quotient = number(cells.get(column - 1)) / number(cells.get(ratio - 2));
+                    assertThat(number(cells.get(column)))
+                            .as(line)
+                            .isCloseTo(
+                                    header.get(ratio - 2).startsWith("Kaptan")
+                                            ? 1 / quotient
+                                            : quotient,
+                                    within(0.0051));
+                }
                 checked++;
             }
         }
