@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
@@ -20,6 +23,11 @@ import java.util.jar.JarFile;
  * reaches. What libraries do on their own is in {@code reachability-metadata.json}.
  */
 public final class KaptanFeature implements Feature {
+
+    private static final String UNUSED_BINDING = "dev/kaptan/linux/ForeignFunctionBinding";
+
+    /** Not a literal, which would also be found in this class. */
+    private static final String FOREIGN_API = "java.lang.foreign.".replace('.', '/');
 
     @Override
     public String getDescription() {
@@ -39,21 +47,35 @@ public final class KaptanFeature implements Feature {
     @Override
     public void beforeAnalysis(BeforeAnalysisAccess access) {
         var loader = access.getApplicationClassLoader();
-        access.getApplicationClassPath()
-                .forEach(jar -> addResources(loader.getUnnamedModule(), jar));
+        access.getApplicationClassPath().forEach(jar -> scan(loader.getUnnamedModule(), jar));
         var declared = new DeclaredReflection(new Registry());
         access.registerSubtypeReachabilityHandler(
                 (_, type) -> declared.reached(type), Object.class);
     }
 
-    private static void addResources(Module module, Path path) {
+    private static void scan(Module module, Path path) {
         try (var jar = new JarFile(path.toFile())) {
-            jar.stream()
-                    .map(entry -> entry.getName())
-                    .filter(name -> !name.endsWith("/") && !name.endsWith(".class"))
-                    .forEach(name -> RuntimeResourceAccess.addResource(module, name));
+            for (var entry : Collections.list(jar.entries())) {
+                if (entry.getName().endsWith(".class")) {
+                    requireNoForeignApi(jar, entry);
+                } else if (!entry.isDirectory()) {
+                    RuntimeResourceAccess.addResource(module, entry.getName());
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A builder without that API accepts such a class, and it then fails when it is used. */
+    private static void requireNoForeignApi(JarFile jar, JarEntry entry) throws IOException {
+        try (var code = jar.getInputStream(entry)) {
+            if (!entry.getName().startsWith(UNUSED_BINDING)
+                    && new String(code.readAllBytes(), StandardCharsets.ISO_8859_1)
+                            .contains(FOREIGN_API)) {
+                throw new IllegalStateException(
+                        entry + " uses the Foreign Function API: exclude it in cli/native/pom.xml");
+            }
         }
     }
 
