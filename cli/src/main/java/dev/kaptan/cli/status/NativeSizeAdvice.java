@@ -12,7 +12,7 @@ import java.util.Optional;
 final class NativeSizeAdvice {
 
     /** See docs/reference/performance.md. */
-    static final int MAX_PODS = 10_000;
+    static final int MAX_PODS = 5_000;
 
     private NativeSizeAdvice() {}
 

@@ -7,8 +7,8 @@ import java.util.List;
 /** Builds the command lines with which the native executable starts itself. */
 record NativeCommandLineBuilder(Path program) implements CommandLineBuilder {
 
-    /** A smaller young generation saves memory, and costs CPU time in every collection. */
-    private static final long YOUNG_BYTES = 48L << 20;
+    /** The young generation starts at about 40 MB, and grows with the old one up to this size. */
+    private static final long MAX_YOUNG_BYTES = 256L << 20;
 
     @Override
     public List<String> cluster(List<String> properties) {
@@ -19,7 +19,7 @@ record NativeCommandLineBuilder(Path program) implements CommandLineBuilder {
     public List<String> heapOptions(long limit) {
         return List.of(
                 "-Xmx" + (limit >> 20) + "m",
-                "-Xmn" + (Math.min(YOUNG_BYTES, limit / 4) >> 20) + "m");
+                "-Xmn" + (Math.min(MAX_YOUNG_BYTES, limit / 4) >> 20) + "m");
     }
 
     @Override
