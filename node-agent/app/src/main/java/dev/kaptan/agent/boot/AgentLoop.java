@@ -6,6 +6,7 @@ import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.RuntimeEventSubscription;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -28,7 +29,9 @@ final class AgentLoop {
     private static final Duration DEBOUNCE = Duration.ofMillis(30);
 
     private static final Duration RELIST = Duration.ofMinutes(1);
-    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    /** It starts low, because the embedded engine starts at the same time as the agent. */
+    private static final Backoff RETRY = Backoff.exponential(DEBOUNCE, Duration.ofSeconds(2));
 
     private final AgentContext context;
     private final NodePodSource pods;
@@ -83,8 +86,9 @@ final class AgentLoop {
      */
     private void runSyncLoop() {
         try {
+            int failures = 0;
             while (!pods.synced() || !containers.relist()) {
-                Thread.sleep(pods.synced() ? RETRY : DEBOUNCE);
+                Thread.sleep(pods.synced() ? RETRY.after(failures++) : DEBOUNCE);
             }
             context.informers()
                     .of(context.boundPods())

@@ -36,7 +36,8 @@ import java.util.function.Consumer;
 public final class NodeStatusReporter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStatusReporter.class);
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration RUNTIME_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Backoff RUNTIME_POLL =
+            Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final Duration STATUS_REPORT_INTERVAL = Duration.ofMinutes(5);
 
     /**
@@ -63,6 +64,7 @@ public final class NodeStatusReporter implements Runnable {
     private Instant reported = Instant.MIN;
     private boolean announced;
     private int incomplete;
+    private int unready;
     private String lastFailure = "";
 
     /**
@@ -126,9 +128,11 @@ public final class NodeStatusReporter implements Runnable {
             incomplete = 0;
             lastFailure = "";
             boolean pending = NetworkRulesCondition.PENDING.equals(observed.rulesFailure());
-            return observed.failure() == null && !pending
-                    ? HEARTBEAT_INTERVAL
-                    : RUNTIME_POLL_INTERVAL;
+            if (observed.failure() != null || pending) {
+                return RUNTIME_POLL.after(unready++);
+            }
+            unready = 0;
+            return HEARTBEAT_INTERVAL;
         } catch (RuntimeException e) {
             if (announced || incomplete >= SILENT_STARTUP_FAILURES) {
                 warnOnce(RootCause.message(e));
