@@ -67,6 +67,7 @@ class DurableFilesRuleTest {
                     entry("EmptyDirVolumePlugin", "a lost marker repeats the volume's set-up"),
                     entry("LocalImageImporter", "a lost record repeats the import"),
                     entry("KubeletManagedFileWriter", REWRITTEN),
+                    entry("NodeImageBuilder", REWRITTEN),
                     entry("RegistryHostsWriter", REWRITTEN),
                     entry("DirectoryCopier", STAGED),
                     entry("LayerUnpacker", STAGED),

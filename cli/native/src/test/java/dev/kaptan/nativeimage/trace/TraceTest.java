@@ -67,7 +67,7 @@ class TraceTest {
                         "--patch-module=java.base=" + patch,
                         "-D" + Recorder.DIRECTORY + "=" + traces,
                         "-cp",
-                        "target/test-classes",
+                        Path.of("target/test-classes").toAbsolutePath().toString(),
                         Sample.class.getName(),
                         Sample.class.getName())
                 .run(Duration.ofMinutes(1))
