@@ -2,6 +2,7 @@ package dev.kaptan.nativeimage.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.nativeimage.ReflectionSample;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Test;
@@ -11,52 +12,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 
 class TraceTest {
 
     private static final Path METADATA = Path.of("src/main/metadata/reachability-metadata.json");
-
-    /** Uses each kind of reflection once. */
-    public static final class Sample {
-        volatile int counter;
-
-        public void byName() {}
-
-        public void byList() {}
-
-        public void byHandle(String text) {}
-
-        public void directly() {}
-
-        public static void main(String[] args) throws Throwable {
-            var sample = (Sample) Class.forName(args[0]).getConstructor().newInstance();
-            Sample.class.getMethod("byName");
-            for (var method : Sample.class.getDeclaredMethods()) {
-                if (method.getName().equals("byList")) {
-                    method.invoke(sample);
-                }
-            }
-            MethodHandles.lookup()
-                    .findVirtual(
-                            Sample.class,
-                            "byHandle",
-                            MethodType.methodType(void.class, String.class));
-            AtomicIntegerFieldUpdater.newUpdater(Sample.class, "counter");
-            Proxy.newProxyInstance(null, new Class<?>[] {Runnable.class}, (_, _, _) -> null);
-            Sample.class.getClassLoader().loadClass("java.util.BitSet");
-            Runnable lambda = sample::directly;
-            lambda.run();
-            Runtime.getRuntime().halt(0);
-        }
-    }
 
     @Test
     void aPatchedJvmReportsItsReflectionEvenIfItHalts(@TempDir Path patch, @TempDir Path traces)
@@ -68,15 +31,15 @@ class TraceTest {
                         "-D" + Recorder.DIRECTORY + "=" + traces,
                         "-cp",
                         Path.of("target/test-classes").toAbsolutePath().toString(),
-                        Sample.class.getName(),
-                        Sample.class.getName())
+                        ReflectionSample.class.getName(),
+                        ReflectionSample.class.getName())
                 .run(Duration.ofMinutes(1))
                 .orThrow();
 
         var json = MetadataWriter.json(MetadataWriter.traced(traces));
 
         assertThat(json.lines())
-                .filteredOn(line -> line.contains("$Sample\""))
+                .filteredOn(line -> line.contains("ReflectionSample\""))
                 .singleElement()
                 .asString()
                 .contains(
