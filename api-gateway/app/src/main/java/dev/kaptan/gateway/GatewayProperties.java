@@ -7,6 +7,7 @@ import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.audit.AuditSettings;
 import dev.kaptan.gateway.etcd.EtcdEndpoints;
+import dev.kaptan.gateway.login.LoginProperties;
 import dev.kaptan.gateway.oidc.OidcSettings;
 
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,7 @@ public record GatewayProperties(
         @Nullable Audit audit,
         @Nullable Path authenticationConfig,
         @Nullable Oidc oidc,
+        @DefaultValue LoginProperties login,
         @Nullable AuthenticationTokenWebhook authenticationTokenWebhook,
         @Nullable Path authorizationConfig,
         @Nullable Path authorizationPolicyFile,

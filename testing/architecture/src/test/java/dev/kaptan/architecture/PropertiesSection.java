@@ -33,7 +33,7 @@ record PropertiesSection(Class<?> type, String source) {
         return type.getAnnotation(ConfigurationProperties.class).value();
     }
 
-    String markdown() throws NoSuchMethodException {
+    String markdown() throws IOException, ReflectiveOperationException {
         var title =
                 prefix().substring("kaptan.".length())
                         .replaceAll("[.-]", " ")
@@ -51,7 +51,8 @@ record PropertiesSection(Class<?> type, String source) {
                 .formatted(capitalize(title), summary(type), rows(type, prefix()));
     }
 
-    private String rows(Class<?> owner, String prefix) throws NoSuchMethodException {
+    private String rows(Class<?> owner, String prefix)
+            throws IOException, ReflectiveOperationException {
         var components = owner.getRecordComponents();
         var types = Arrays.stream(components).map(RecordComponent::getType);
         var parameters =
@@ -65,11 +66,23 @@ record PropertiesSection(Class<?> type, String source) {
             if (nested.isRecord() && nested.getEnclosingClass() == type) {
                 rows.append(row(key + ".*", "", summary(nested) + " " + description));
                 rows.append(rows(nested, key));
+            } else if (nested.isRecord() && nested.getSimpleName().endsWith("Properties")) {
+                var section = read(sourceOf(nested));
+                rows.append(row(key + ".*", "", section.summary(nested)));
+                rows.append(section.rows(nested, key));
             } else {
                 rows.append(row(key, defaultValue(parameters[i]), description));
             }
         }
         return rows.toString();
+    }
+
+    private static Path sourceOf(Class<?> type) throws IOException {
+        var name = type.getName().replace('.', '/') + ".java";
+        return SourceTree.mainFiles().stream()
+                .filter(file -> file.endsWith(name))
+                .findAny()
+                .orElseThrow();
     }
 
     static String row(String key, String defaultValue, String description) {
