@@ -6,15 +6,10 @@
 #   KUBECONFIG=~/kaptan.kubeconfig kubectl get nodes
 name: kaptan
 
-x-build: &build
-  context: ${KAPTAN_DISTRIBUTION:-.}
-  args:
-    BUILD_IMAGE: ${KAPTAN_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
-    RUNTIME_IMAGE: ${KAPTAN_RUNTIME_IMAGE:-eclipse-temurin:25-jre}
-
+# All services run the image that pki builds. On Docker's containerd image store, two builds of one tag fail.
 x-kaptan: &kaptan
-  image: kaptan:latest
-  build: {<<: *build, target: service}
+  image: kaptan-compose:latest
+  pull_policy: never
   restart: unless-stopped
 
 x-after-pki: &after-pki
@@ -23,6 +18,13 @@ x-after-pki: &after-pki
 services:
   pki:
     <<: *kaptan
+    build:
+      context: ${KAPTAN_DISTRIBUTION:-.}
+      target: service
+      args:
+        BUILD_IMAGE: ${KAPTAN_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
+        RUNTIME_IMAGE: ${KAPTAN_RUNTIME_IMAGE:-node-base}
+        TRAINING_SECONDS: ${KAPTAN_TRAINING_SECONDS:-600}
     restart: "no"
     command:
       - dev.kaptan.cli.Main
@@ -44,11 +46,13 @@ services:
       - node-1-keys:/keys/node-1
       - network-keys:/keys/network
       - admin-keys:/keys/admin
+      - monitoring-keys:/keys/monitoring
 
   state:
     <<: *kaptan
     depends_on: *after-pki
     command: [dev.kaptan.state.StateApplication, --spring.config.import=/opt/kaptan/image/compose/state/application.yaml]
+    networks: [store]
     volumes: [state-keys:/keys:ro, state:/var/lib/kaptan]
 
   gateway:
@@ -59,6 +63,7 @@ services:
     extra_hosts: [host.kaptan.internal:host-gateway]
     networks:
       default: {ipv4_address: 10.245.254.9}
+      store:
     volumes: [gateway-keys:/keys:ro]
 
   # Exits when the API is ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
@@ -85,16 +90,17 @@ services:
 
   # Runs the Pods on its own containerd. Through the socket, it copies Docker's images and publishes the ports of Services.
   agent:
-    image: kaptan-node:0.1.0
-    build: {<<: *build, target: node}
-    restart: unless-stopped
+    <<: *kaptan
     depends_on: *after-pki
+    entrypoint: [tini, --, /opt/kaptan/image/node-entrypoint]
     command:
       - /opt/kaptan/image/service-entrypoint
       - dev.kaptan.cli.Main
       - run-agent
       - --publisher-kubeconfig=/admin/kubeconfig
       - --spring.config.import=/opt/kaptan/image/compose/agent/application.yaml
+    environment: {KAPTAN_NODE_CONTAINER: "true"}
+    labels: {dev.kaptan.role: node}
     privileged: true
     sysctls: {net.ipv4.conf.all.proxy_arp: 1}
     extra_hosts: [host.kaptan.internal:host-gateway]
@@ -113,11 +119,45 @@ services:
     entrypoint: [cat, /keys/kubeconfig]
     volumes: [admin-keys:/keys:ro]
 
+  # docker compose --profile monitoring up --build -d --wait
+  prometheus:
+    image: prom/prometheus:v3.5.3
+    profiles: [monitoring]
+    restart: unless-stopped
+    depends_on: *after-pki
+    # Only root can read the token.
+    user: "0"
+    ports: ["127.0.0.1:${KAPTAN_PROMETHEUS_PORT:-9090}:9090"]
+    networks: [default, store]
+    volumes:
+      - ./cli/compose/monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - monitoring-keys:/keys:ro
+      - prometheus:/prometheus
+
+  grafana:
+    image: grafana/grafana:12.2.0
+    profiles: [monitoring]
+    restart: unless-stopped
+    ports: ["127.0.0.1:${KAPTAN_GRAFANA_PORT:-3000}:3000"]
+    # Anyone who reaches the port may view the dashboard. There is no administrator.
+    environment:
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /dashboards/kaptan.json
+    volumes:
+      - ./cli/compose/monitoring/grafana-datasource.yml:/etc/grafana/provisioning/datasources/kaptan.yml:ro
+      - ./cli/compose/monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/kaptan.yml:ro
+      - ./docs/dashboards:/dashboards:ro
+
 networks:
   # Pods have the lower half of this range, for which the agent responds to ARP requests. The gateway therefore reaches them.
   default:
     ipam:
       config: [{subnet: 10.245.0.0/16, gateway: 10.245.255.254, ip_range: 10.245.255.0/24}]
+  # Pods cannot reach this one.
+  store:
+    internal: true
 
 volumes:
   pki:
@@ -128,5 +168,7 @@ volumes:
   node-1-keys:
   network-keys:
   admin-keys:
+  monitoring-keys:
+  prometheus:
   state:
   node-1:

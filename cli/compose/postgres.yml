@@ -8,6 +8,7 @@ services:
       POSTGRES_DB: kaptan
       POSTGRES_USER: kaptan
       POSTGRES_PASSWORD: ${KAPTAN_DATABASE_PASSWORD:-kaptan}
+    networks: [store]
     volumes: [database:/var/lib/postgresql/data]
     healthcheck:
       # Check over TCP: while it initializes a data directory, the server listens only on its socket.

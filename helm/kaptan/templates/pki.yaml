@@ -18,7 +18,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames:
-  {{- range list "pki" "state-keys" "gateway-keys" "scheduler-keys" "controller-keys" "admin-keys" "network-keys" }}
+  {{- range list "pki" "state-keys" "gateway-keys" "scheduler-keys" "controller-keys" "admin-keys" "network-keys" "monitoring-keys" }}
   - {{ $.Release.Name }}-{{ . }}
   {{- end }}
   {{- range $i := until (int .Values.simulatedNodes.count) }}

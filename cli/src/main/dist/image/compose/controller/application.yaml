@@ -8,3 +8,6 @@ kaptan:
     disable: servicelb
     cluster-dns: 10.128.0.10
     root-ca: /keys/ca.crt
+# Prometheus scrapes this port with a token.
+server.address: 0.0.0.0
+management.endpoint.health.show-details: never

@@ -4,6 +4,7 @@ kaptan:
     advertise-address: 10.245.254.9
     service-cidr: 10.128.0.0/16
     encryption-provider-config: /keys/encryption.yaml
+    token-file: /keys/tokens.csv
     service-account:
       signing-key: /keys/sa.key
     tls:

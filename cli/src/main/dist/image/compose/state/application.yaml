@@ -6,3 +6,5 @@ kaptan:
       certificate: /keys/etcd-server.crt
       key: /keys/etcd-server.key
       client-ca: /keys/etcd-ca.crt
+# Prometheus scrapes this port, which only the network `store` reaches.
+server.address: 0.0.0.0

@@ -3,6 +3,7 @@ package dev.kaptan.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 import dev.kaptan.testing.SimulatedDesktop;
 
@@ -14,15 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testcontainers.containers.ComposeContainer;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +29,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
- * Tests the five services as separate processes, built from the Dockerfile with the current jars.
+ * Tests the five services as separate processes, built from the sources as a user builds them.
  * There are two controller and two scheduler processes, each pair with one leader. Any process may
  * be killed.
  */
@@ -45,12 +43,8 @@ class ComposeIT {
 
     private static final Duration LONG = Duration.ofMinutes(4);
 
-    /** Seven JVMs start concurrently. */
-    private static final Duration START = Duration.ofMinutes(6);
-
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final int PORT = freePort();
-    private static final int WEB_PORT = freePort();
+    private static final int WEB_PORT = FreePort.any();
+    private static final int PROMETHEUS_PORT = FreePort.any();
 
     private static final String EVICT_IMMEDIATELY_PATCH =
             "{\"spec\":{\"template\":{\"spec\":{\"terminationGracePeriodSeconds\":1,\"tolerations\":"
@@ -63,59 +57,50 @@ class ComposeIT {
     private static final String READY =
             "jsonpath={.status.conditions[?(@.type==\"Ready\")].status} {.status.phase}";
 
-    @TempDir static Path directory;
-
     private static SimulatedDesktop desktop;
-    private static ComposeContainer compose;
+    private static ComposeCluster cluster;
 
     @BeforeAll
-    static void start(SimulatedDesktop engine) throws Exception {
+    static void start(SimulatedDesktop engine) throws IOException {
         desktop = engine;
-        desktop.buildServiceImage();
-        compose =
-                new ComposeContainer(ROOT.resolve("docker-compose.yml").toFile())
-                        .withPull(false)
-                        .withServices("state", "gateway", "agent")
-                        .withEnv("KAPTAN_PORT", String.valueOf(PORT))
-                        .withScaledService("controller", 2)
-                        .withScaledService("scheduler", 2)
-                        .withStartupTimeout(START);
-        compose.start();
-        var agent = compose.getContainerByServiceName("agent-1").orElseThrow();
-        agent.copyFileFromContainer(
-                "/admin/kubeconfig", directory.resolve("kubeconfig").toString());
+        desktop.provide("debian", "debian:13.8-slim");
+        desktop.provide("maven", "maven:3-eclipse-temurin-25");
+        cluster =
+                new ComposeCluster(
+                        desktop, Map.of("KAPTAN_PROMETHEUS_PORT", String.valueOf(PROMETHEUS_PORT)));
+        cluster.up();
+        cluster.compose("up", "-d", "--wait", "--scale=controller=2", "--scale=scheduler=2");
     }
 
     @AfterAll
     static void stopAndLeaveNothing() {
-        if (compose != null) {
-            compose.stop();
-            eventually("all containers are gone", () -> docker("ps", "-aq").isEmpty());
-            assertThat(docker("network", "ls", "-q", "--filter", "type=custom")).isEmpty();
+        if (cluster != null) {
+            cluster.close();
         }
     }
 
     @Test
     @Order(0)
-    void theLogOfTheStartSaysHowToSignInToSwaggerUi() {
-        var log = docker("logs", container("ready"));
-        var server = "https://127.0.0.1:" + PORT;
+    void everyServiceUsesAnAotCache() {
+        for (var service : List.of("state", "gateway", "scheduler", "controller", "agent")) {
+            assertThat(docker("exec", container(service), "sh", "-c", "cat /proc/[0-9]*/maps || :"))
+                    .as(service)
+                    .contains(".aot");
+        }
+    }
 
-        assertThat(log).contains(server + "/ui/#code=", server + "/swagger-ui");
+    @Test
+    @Order(0)
+    void theAotCacheIsUsedOnAnotherFileSystem() {
+        var strict = "/opt/kaptan/image/service-entrypoint -XX:AOTMode=on --version";
+
+        assertThat(NodeImageIT.withReorderedJars(desktop, ComposeCluster.IMAGE, strict).orThrow())
+                .contains("sharing");
     }
 
     @Test
     @Order(1)
     void aPodRunsAndItsStreamsReachTheClient() {
-        eventually(
-                "the node is ready",
-                START,
-                () -> kubectl("get", "nodes").all(),
-                text -> text.contains(" Ready "));
-        eventually(
-                "the service account is there",
-                () -> kubectl("get", "serviceaccount", "default").exitCode() == 0);
-
         kubectl("run", "box", "--image=busybox:1.36", "--", "sh", "-c", "echo begun; sleep 3600")
                 .orThrow();
         kubectl("wait", "--for=condition=Ready", "pod/box", "--timeout=200s").orThrow();
@@ -169,8 +154,38 @@ class ComposeIT {
         kubectl("delete", "deployment,service", "web").orThrow();
     }
 
+    /** No Grafana is packaged for the test hosts, so this runs the dashboard's queries itself. */
     @Test
     @Order(3)
+    void prometheusScrapesEveryServiceAndHasDataForTheDashboard() throws IOException {
+        desktop.provide("prometheus", "prom/prometheus:v3.5.3");
+        cluster.compose("--profile=monitoring", "up", "-d", "--wait", "--no-deps", "prometheus");
+
+        // Two replicas each of the scheduler and the controllers, and two paths of the agent.
+        eventually("all targets are up", () -> hasData("sum(up) == 8 and count(up) == 8"));
+        var dashboard = Files.readString(Path.of("../../docs/dashboards/kaptan.json"));
+        var queries =
+                Pattern.compile("\"expr\": \"(.*)\",")
+                        .matcher(dashboard)
+                        .results()
+                        .map(found -> found.group(1).replace("\\\"", "\""))
+                        .toList();
+        assertThat(queries).hasSizeGreaterThan(10);
+        kubectl("apply", "-f", Path.of("src/test/resources/volume.yaml").toAbsolutePath() + "")
+                .orThrow();
+        queries.forEach(query -> eventually("data for " + query, () -> hasData(query)));
+    }
+
+    private static boolean hasData(String query) {
+        var url = "http://127.0.0.1:%d/api/v1/query".formatted(PROMETHEUS_PORT);
+        return ExternalCommand.of("curl", "-s", url, "--data-urlencode", "query=" + query)
+                .run(LONG)
+                .output()
+                .contains("\"value\":");
+    }
+
+    @Test
+    @Order(4)
     void anotherProcessTakesOverFromLeadersThatWereKilled() {
         var controller = leader("kube-controller-manager");
         var scheduler = leader("kube-scheduler");
@@ -186,7 +201,7 @@ class ComposeIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void nothingAcknowledgedIsLostWhenTheStoreOrTheGatewayIsKilled() throws Exception {
         var acknowledged = new ConcurrentSkipListSet<String>();
         var writing = new AtomicBoolean(true);
@@ -218,7 +233,7 @@ class ComposeIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aKilledNodeRestartsItsContainersAndTheOnlyNodeLosesNoPods() {
         var led = names("app=led");
         kill(container("agent"));
@@ -253,7 +268,7 @@ class ComposeIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void afterAPowerLossTheClusterReturnsByItself() {
         desktop.powerOff();
         desktop.powerOn();
@@ -315,22 +330,10 @@ class ComposeIT {
     }
 
     private static String docker(String... args) {
-        return desktop.docker(args).run(LONG).orThrow().strip();
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return cluster.docker(args);
     }
 
     private static ExternalCommand.Result kubectl(String... args) {
-        var all = new ArrayList<>(List.of("kubectl"));
-        all.addAll(List.of(args));
-        return ExternalCommand.of(all.toArray(String[]::new))
-                .with(Map.of("KUBECONFIG", directory.resolve("kubeconfig").toString()))
-                .run(LONG);
+        return cluster.kubectl(args);
     }
 }

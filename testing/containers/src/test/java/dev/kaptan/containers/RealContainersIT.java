@@ -68,7 +68,7 @@ class RealContainersIT {
                     .hasSize(2)
                     .allSatisfy(node ->
                             assertThat(node.getStatus().getNodeInfo().getContainerRuntimeVersion())
-                                    .startsWith("containerd://2."));
+                                    .startsWith("containerd://1.7."));
         }
     }
 

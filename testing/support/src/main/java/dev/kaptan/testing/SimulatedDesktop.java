@@ -1,5 +1,6 @@
 package dev.kaptan.testing;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,26 +61,35 @@ public final class SimulatedDesktop implements AutoCloseable {
         }
         var desktop = new SimulatedDesktop(directory);
         desktop.close();
-        onHost("testing/images/build", "node");
-        desktop.run("start");
-        desktop.run(
-                "load",
-                Stream.concat(Stream.of(NODE_IMAGE), Stream.of(images)).toArray(String[]::new));
-        return desktop;
+        return desktop.boot(images);
     }
 
-    /** Gives the engine the image {@code kaptan:latest} of the current build. */
-    public void buildServiceImage() {
-        if (!isPrepared()) {
-            onHost(
-                    "docker",
-                    "build",
-                    "--target=service",
-                    "--build-arg=BUILD_IMAGE=debian:forky-slim",
-                    "--tag=kaptan:latest",
-                    "cli/target/kaptan");
-            run("load", "kaptan:latest");
-        }
+    /**
+     * Like {@link #start}, with Docker's classic image store in place of containerd's.
+     *
+     * @param directory an empty directory
+     */
+    public static SimulatedDesktop startWithClassicStore(Path directory, String... images)
+            throws IOException {
+        Files.createFile(directory.resolve("classic-store"));
+        return new SimulatedDesktop(directory).boot(images);
+    }
+
+    private SimulatedDesktop boot(String... images) {
+        onHost("testing/images/build", "node");
+        run("start");
+        run("load", Stream.concat(Stream.of(NODE_IMAGE), Stream.of(images)).toArray(String[]::new));
+        return this;
+    }
+
+    /**
+     * Gives the engine an image that it would otherwise pull.
+     *
+     * @param recipe the image's name in {@code testing/images/build}
+     */
+    public void provide(String recipe, String image) {
+        onHost("testing/images/build", recipe);
+        run("load", image);
     }
 
     /** Returns the value for {@code DOCKER_HOST}. */
@@ -120,7 +130,7 @@ public final class SimulatedDesktop implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!isPrepared()) {
+        if (!directory.equals(Path.of(PREPARED))) {
             powerOff();
             onHost("rm", "-rf", directory.toString());
         }

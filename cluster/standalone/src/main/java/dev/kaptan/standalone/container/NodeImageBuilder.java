@@ -40,7 +40,7 @@ public record NodeImageBuilder(
     /** The archive for macOS has this file next to its own executable. */
     private static final String LINUX_EXECUTABLE = "kaptan-linux";
 
-    private static final String BASE_IMAGE = "debian:forky-slim";
+    private static final String BASE_IMAGE = "debian:13.8-slim";
     private static final Pattern SLOW_STEP = Pattern.compile("^Step (\\d+/\\d+) : RUN");
     private static final int REPORTED_LINES = 3;
 

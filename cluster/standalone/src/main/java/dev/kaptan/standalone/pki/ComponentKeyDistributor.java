@@ -5,6 +5,8 @@ import dev.kaptan.service.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ public final class ComponentKeyDistributor {
                     "sa.key",
                     "sa.pub",
                     "encryption.yaml",
+                    "tokens.csv",
                     "etcd/ca.crt",
                     "apiserver-etcd-client.crt",
                     "apiserver-etcd-client.key",
@@ -39,6 +42,8 @@ public final class ComponentKeyDistributor {
                     "front-proxy-client.crt",
                     "front-proxy-client.key");
 
+    private static final int TOKEN_BYTES = 32;
+
     private final ClusterPki pki;
 
     public ComponentKeyDistributor(ClusterPki pki) {
@@ -47,10 +52,11 @@ public final class ComponentKeyDistributor {
 
     /**
      * Writes the subdirectories {@code state}, {@code gateway}, {@code scheduler}, {@code
-     * controller} and {@code admin}. If there are nodes, also writes {@code network} and one
-     * subdirectory per node.
+     * controller}, {@code admin} and {@code monitoring}. If there are nodes, also writes {@code
+     * network} and one subdirectory per node.
      */
     public void distribute(Path directory, List<String> nodes) throws IOException {
+        createMonitoringToken();
         var copies = new LinkedHashMap<Path, String>();
         for (var service : files(nodes).entrySet()) {
             for (var file : service.getValue()) {
@@ -63,6 +69,19 @@ public final class ComponentKeyDistributor {
         DurableFiles.writeAll(copies);
     }
 
+    /** Creates a static token that may only read metrics, and the gateway's file that lists it. */
+    private void createMonitoringToken() throws IOException {
+        if (Files.exists(pki.file("tokens.csv"))) {
+            return;
+        }
+        var secret = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(secret);
+        var token = HexFormat.of().formatHex(secret);
+        DurableFiles.write(pki.file("monitoring.token"), token);
+        DurableFiles.write(
+                pki.file("tokens.csv"), token + ",prometheus,prometheus,system:monitoring\n");
+    }
+
     /** Returns the files that each service needs, as paths relative to {@code pki}. */
     private static Map<String, List<String>> files(List<String> nodes) {
         var files = new LinkedHashMap<String, List<String>>();
@@ -71,6 +90,7 @@ public final class ComponentKeyDistributor {
         files.put("scheduler", List.of("../scheduler.conf"));
         files.put("controller", List.of("../controller-manager.conf", "ca.crt"));
         files.put("admin", List.of("../kubeconfig"));
+        files.put("monitoring", List.of("monitoring.token", "ca.crt"));
         if (!nodes.isEmpty()) {
             files.put("network", List.of("../" + CertificateSubjects.NETWORK));
         }
