@@ -8,6 +8,7 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.install.AotCache;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
@@ -39,6 +40,7 @@ public record DoctorChecks(
                                 + Runtime.version().feature()
                                 + " at "
                                 + System.getProperty("java.home"));
+        new AotCache(cluster.installation()).check(diagnosis);
         checkEngine();
         checkDisk();
         var layout = cluster.layout();

@@ -2,12 +2,15 @@ package dev.kaptan.standalone.install;
 
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.platform.DoctorReportPrinter;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +28,8 @@ public record AotCache(Installation installation) {
 
     private static final long TRAINING_HEAP_BYTES = 512L << 20;
 
+    private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(10);
+
     private Path file() {
         return installation.cacheDirectory().resolve("kaptan.aot");
     }
@@ -37,19 +42,70 @@ public record AotCache(Installation installation) {
         return installation.cacheDirectory().resolve("no-aot");
     }
 
-    /** Returns the JVM options that load the cache; empty if it is missing or outdated. */
-    List<String> jvmOptions() throws IOException {
-        return isCurrent(file())
-                ? List.of(
-                        "-XX:AOTCache=" + file(),
-                        // Relocation would copy a third of the cache into private memory (ADR 70).
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:ArchiveRelocationMode=0",
-                        // An image or a home directory moves between hosts; machine code cannot.
-                        "-XX:-AOTAdapterCaching",
-                        "-Xlog:aot=off",
-                        "-Xlog:cds=off")
-                : List.of();
+    /**
+     * Returns the argument file with the class path of the training run. A wildcard lists the jars
+     * in the order of each host's file system, and the JVM refuses the cache if the order differs.
+     */
+    private Path classPathFile() {
+        return installation.cacheDirectory().resolve("aot.classpath");
+    }
+
+    /** Returns the value of {@code -cp} that {@link #jvmOptions} require. */
+    String classPathArgument() {
+        return "@" + classPathFile();
+    }
+
+    /** Returns whether the cache exists and belongs to this build. */
+    boolean isCurrent() throws IOException {
+        return Files.exists(classPathFile()) && isCurrent(file());
+    }
+
+    /** Returns the JVM options that load the cache. */
+    List<String> jvmOptions() {
+        return List.of(
+                "-XX:AOTCache=" + file(),
+                // Relocation would copy a third of the cache into private memory (ADR 70).
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:ArchiveRelocationMode=0",
+                // An image or a home directory moves between hosts; machine code cannot.
+                "-XX:-AOTAdapterCaching",
+                "-Xlog:aot=off",
+                "-Xlog:cds=off");
+    }
+
+    /**
+     * Reports whether clusters start with the cache. It starts a JVM to find out, because the JVM
+     * of a cluster silently continues without a cache that it refuses.
+     */
+    public void check(DoctorReportPrinter diagnosis) throws IOException, InterruptedException {
+        if (installation.executable() != null) {
+            return;
+        }
+        if (!isCurrent()) {
+            diagnosis.note(
+                    "clusters start more slowly, without the AOT cache: "
+                            + (isCurrent(failureMarker())
+                                    ? "its creation failed, see " + log()
+                                    : "a start creates it, unless KAPTAN_NO_AOT is set"));
+            return;
+        }
+        var command = new ArrayList<>(installation.commandLines().cluster(List.of()));
+        command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
+        command.removeLast();
+        command.addAll(List.of("-XX:AOTMode=on", "-Xlog:aot=warning::none", "-version"));
+        var jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (jvm.waitFor() == 0) {
+            diagnosis.ok("clusters start with the AOT cache " + file());
+        } else {
+            diagnosis.note(
+                    "the JVM refuses the AOT cache (%s): delete %s, and a start creates a new one"
+                            .formatted(output.lines().findFirst().orElse("").strip(), file()));
+        }
+    }
+
+    private Path log() {
+        return installation.cacheDirectory().resolve("train.log");
     }
 
     /**
@@ -59,7 +115,7 @@ public record AotCache(Installation installation) {
     public boolean isMissing() throws IOException {
         return installation.executable() == null
                 && System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
-                && !isCurrent(file())
+                && !isCurrent()
                 && !isCurrent(failureMarker());
     }
 
@@ -78,11 +134,21 @@ public record AotCache(Installation installation) {
                         .allMatch(input -> input.toFile().lastModified() <= written);
     }
 
-    /** Creates the cache if it is missing. Concurrent callers wait for the first one. */
-    public void create(Consumer<String> progress) throws IOException, InterruptedException {
-        if (!isMissing()) {
-            return;
+    /**
+     * Creates the cache if it is missing. Concurrent callers wait for the first one. A failure is
+     * only reported to {@code progress}.
+     */
+    public void create(Consumer<String> progress) throws InterruptedException {
+        try {
+            if (isMissing()) {
+                trainOnce(progress);
+            }
+        } catch (IOException e) {
+            progress.accept("  The cache was not created (" + e + "): starts are slower");
         }
+    }
+
+    private void trainOnce(Consumer<String> progress) throws IOException, InterruptedException {
         var directory = Files.createDirectories(installation.cacheDirectory());
         try (var lock =
                 FileChannel.open(
@@ -107,20 +173,33 @@ public record AotCache(Installation installation) {
     private void train(Path directory, Consumer<String> progress)
             throws IOException, InterruptedException {
         var partial = directory.resolve("kaptan.new.aot");
-        var log = directory.resolve("train.log");
         Files.deleteIfExists(partial);
+        var commandLines = new JvmCommandLineBuilder(installation);
+        var jars =
+                DataDirectoryLayout.children(installation.lib()).stream()
+                        .filter(name -> name.endsWith(".jar"))
+                        .sorted();
+        DurableFiles.write(
+                classPathFile(),
+                '"' + commandLines.classPath(jars).replaceAll("[\\\\\"]", "\\\\$0") + '"');
         var command =
                 new ArrayList<>(
-                        new JvmCommandLineBuilder(installation)
-                                .command(trainingOptions(partial), CommandLineBuilder.MAIN_CLASS));
+                        commandLines.command(
+                                trainingOptions(partial),
+                                classPathArgument(),
+                                CommandLineBuilder.MAIN_CLASS));
         command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
         command.add("train");
-        int code =
+        var training =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start()
-                        .waitFor();
+                        .redirectOutput(log().toFile())
+                        .start();
+        if (!training.waitFor(TRAINING_TIMEOUT)) {
+            training.descendants().forEach(ProcessHandle::destroyForcibly);
+            training.destroyForcibly();
+        }
+        int code = training.waitFor();
         if (code == 0 && Files.exists(partial)) {
             DurableFiles.publish(partial, file());
             return;
@@ -130,7 +209,7 @@ public record AotCache(Installation installation) {
             DurableFiles.write(failureMarker(), "");
             progress.accept(
                     "  The cache was not created (see "
-                            + log
+                            + log()
                             + "): starts are slower until the next build");
         }
     }

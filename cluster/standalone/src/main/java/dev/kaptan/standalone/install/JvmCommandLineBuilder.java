@@ -69,7 +69,7 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
 
     @Override
     public List<String> cluster(List<String> properties) throws IOException {
-        return command(withAotCache(properties), MAIN_CLASS);
+        return withAotCache(properties, MAIN_CLASS);
     }
 
     @Override
@@ -82,16 +82,22 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
     public List<String> testServer(List<String> properties, String mainClass) throws IOException {
         var options = new ArrayList<>(TEST_SERVER_OPTIONS);
         options.addAll(properties);
-        return command(withAotCache(options), mainClass);
+        return withAotCache(options, mainClass);
     }
 
-    private List<String> withAotCache(List<String> options) throws IOException {
-        return Stream.concat(options.stream(), new AotCache(installation).jvmOptions().stream())
-                .toList();
+    private List<String> withAotCache(List<String> options, String mainClass) throws IOException {
+        var cache = new AotCache(installation);
+        if (!cache.isCurrent()) {
+            return command(options, classPath(Stream.of("*")), mainClass);
+        }
+        return command(
+                Stream.concat(options.stream(), cache.jvmOptions().stream()).toList(),
+                cache.classPathArgument(),
+                mainClass);
     }
 
-    /** Returns a command line with all jars, up to and including the main class. */
-    List<String> command(List<String> extraOptions, String mainClass) {
+    /** Returns a command line up to and including the main class. */
+    List<String> command(List<String> extraOptions, String classPath, String mainClass) {
         var command = new ArrayList<>(List.of(program().toString()));
         command.addAll(OPTIONS);
         if (Platform.current().isContainerHost()) {
@@ -99,21 +105,22 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
         }
         command.add("-XX:TieredStopAtLevel=" + System.getenv().getOrDefault("KAPTAN_TIERED", "4"));
         command.addAll(extraOptions);
-        command.addAll(List.of("-cp", classPath(), mainClass));
+        command.addAll(List.of("-cp", classPath, mainClass));
         return command;
     }
 
     /**
-     * The JDK uses the first name resolver on the class path. It must be the store's, not
-     * dnsjava's.
+     * Returns a class path of files in {@code lib}. The JDK uses the first name resolver on it,
+     * which must be the store's, not dnsjava's.
      */
-    private String classPath() {
+    String classPath(Stream<String> names) {
         var jars = Objects.requireNonNullElse(installation.lib().toFile().list(), new String[0]);
         return Stream.concat(
                         Stream.of(jars)
                                 .filter(jar -> jar.startsWith("kaptan-state-service-"))
                                 .sorted(),
-                        Stream.of("*"))
+                        names)
+                .distinct()
                 .map(jar -> installation.lib() + File.separator + jar)
                 .collect(Collectors.joining(File.pathSeparator));
     }
