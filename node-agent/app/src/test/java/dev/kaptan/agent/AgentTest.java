@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.client.testing.TestApiServer;
+import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
@@ -120,7 +121,7 @@ class AgentTest {
                 .containsEntry("kubernetes.io/hostname", AgentUnderTest.NODE)
                 .containsEntry("kubernetes.io/os", "linux");
         assertThat(node.getStatus().getNodeInfo().getKubeletVersion())
-                .isEqualTo("v1.37.0+kaptan.1");
+                .isEqualTo("v1.37.0+kaptan." + KaptanVersion.CURRENT.text());
         assertThat(node.getStatus().getCapacity().get("cpu").toString()).isEqualTo("4");
         assertThat(node.getStatus().getCapacity().get("pods").toString()).isEqualTo("110");
         var lease =

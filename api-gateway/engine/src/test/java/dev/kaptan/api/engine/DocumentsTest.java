@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.KaptanVersion;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,8 @@ class DocumentsTest {
 
     @Test
     void reportsItsVersion() {
-        assertThat(Json.text(cluster.get("/version"), "gitVersion")).isEqualTo("v1.37.0+kaptan.1");
+        assertThat(Json.text(cluster.get("/version"), "gitVersion"))
+                .isEqualTo("v1.37.0+kaptan." + KaptanVersion.CURRENT.text());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.KaptanVersion;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,8 @@ class KubernetesReleaseTest {
 
     @Test
     void eachServerReportsItsRelease() {
-        assertThat(Json.text(old.get("/version"), "gitVersion")).isEqualTo("v1.34.0+kaptan.1");
+        assertThat(Json.text(old.get("/version"), "gitVersion"))
+                .isEqualTo("v1.34.0+kaptan." + KaptanVersion.CURRENT.text());
         assertThat(Json.text(old.get("/version"), "minCompatibilityMinor")).isEqualTo("33");
         assertThat(Json.text(recent.get("/version"), "minor")).isEqualTo("36");
     }

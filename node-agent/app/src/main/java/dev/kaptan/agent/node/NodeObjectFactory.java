@@ -2,6 +2,7 @@ package dev.kaptan.agent.node;
 
 import dev.kaptan.agent.spec.QuantityFormatter;
 import dev.kaptan.client.placement.DeclaredFeatures;
+import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RuntimeInfo;
 
@@ -170,9 +171,8 @@ final class NodeObjectFactory {
                         .withSystemUUID(observed.hostId())
                         .withBootID(observed.bootId())
                         .withKubeletVersion(
-                                "v1."
-                                        + Math.min(serverMinor.getAsInt(), LATEST_MINOR)
-                                        + ".0+kaptan.1")
+                                KaptanVersion.CURRENT.gitVersion(
+                                        Math.min(serverMinor.getAsInt(), LATEST_MINOR)))
                         .withKubeProxyVersion("");
         RuntimeInfo runtime = observed.runtime();
         return runtime == null

@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.release;
 
+import dev.kaptan.helpers.KaptanVersion;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +82,7 @@ public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
 
     /** Returns the version that the server reports, with the Kaptan release as build metadata. */
     public String gitVersion() {
-        return "v" + this + ".0+kaptan.1";
+        return KaptanVersion.CURRENT.gitVersion(minor);
     }
 
     /** Returns the version as users write it, such as {@code 1.34}. */
