@@ -39,7 +39,9 @@ final class PeerSettingsFactory {
             return null;
         }
         return new RatisSettings.TransportSettings(
-                StateSettingsFactory.address("peer-listen", listen), tls(properties.peerTls()));
+                StateSettingsFactory.address("peer-listen", listen),
+                tls(properties.peerTls()),
+                properties.electionTimeout());
     }
 
     private static List<RatisSettings.Peer> parseInitialCluster(

@@ -31,6 +31,8 @@ import java.util.List;
  * @param segmentSize the size of each preallocated log file
  * @param snapshotEvery the minimum number of log bytes between two snapshots
  * @param requestTimeout how long a write may take
+ * @param electionTimeout how long a leader must be silent before a member may replace it; a member
+ *     notices that after about twice this time
  * @param quota the heap size of keys and history above which writes are rejected; 0 means 2 GB, or
  *     60% of the heap if that is less
  * @param watchProgressInterval the interval between progress notifications on idle watches
@@ -54,6 +56,7 @@ public record StateProperties(
         @DefaultValue("16MB") DataSize segmentSize,
         @DefaultValue("32MB") DataSize snapshotEvery,
         @DefaultValue("7s") Duration requestTimeout,
+        @DefaultValue("800ms") Duration electionTimeout,
         @DefaultValue("0") DataSize quota,
         @DefaultValue("10m") Duration watchProgressInterval) {
 
@@ -68,6 +71,10 @@ public record StateProperties(
         requireNotNegative("history-revisions", historyRevisions);
         requirePositive("request-timeout", requestTimeout);
         requirePositive("watch-progress-interval", watchProgressInterval);
+        if (electionTimeout.toMillis() < 400 || electionTimeout.toSeconds() >= 60) {
+            throw new InvalidSettingException(
+                    "election-timeout", "must be at least 400ms and less than 60s");
+        }
         if (quota.toBytes() != 0) {
             requireAtLeast("quota", quota, DataSize.ofMegabytes(16));
         }

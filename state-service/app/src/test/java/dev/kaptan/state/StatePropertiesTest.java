@@ -48,6 +48,7 @@ class StatePropertiesTest {
                                 DataSize.ofMegabytes(16),
                                 DataSize.ofMegabytes(32),
                                 Duration.ofSeconds(7),
+                                Duration.ofMillis(800),
                                 DataSize.ofBytes(0),
                                 Duration.ofMinutes(10)));
     }
@@ -56,6 +57,8 @@ class StatePropertiesTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "election-timeout|100ms|kaptan.state.election-timeout: must be at least 400ms and"
+                        + " less than 60s",
                 "name|a b|kaptan.state.name: 'a b' is not a valid name; use letters, digits, '.',"
                         + " '_' and '-'",
                 "segment-size|1MB|kaptan.state.segment-size: 1048576B is too small; use at least"
@@ -203,7 +206,9 @@ class StatePropertiesTest {
         assertThat(PeerSettingsFactory.transport(properties))
                 .isEqualTo(
                         new RatisSettings.TransportSettings(
-                                new InetSocketAddress("0.0.0.0", 2380), null));
+                                new InetSocketAddress("0.0.0.0", 2380),
+                                null,
+                                Duration.ofMillis(800)));
     }
 
     private static StateProperties bind(Map<String, String> properties) {

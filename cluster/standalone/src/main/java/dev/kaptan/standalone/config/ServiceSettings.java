@@ -38,6 +38,7 @@ import org.springframework.util.unit.DataSize;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
 
     /** Small, because up to two segments of the log stay in the heap that all services share. */
     private static final DataSize SEGMENT_SIZE = DataSize.ofMegabytes(8);
+
+    /** Members on separate hosts then replace a lost leader no later than etcd's do (ADR 97). */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
     /** See {@link #processEnvironment}. */
     public static ServiceSettings of(ClusterOptions options, ClusterPki pki) {
@@ -148,7 +152,13 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                         state.set(
                                         StateProperties::advertiseClientUrls,
                                         List.of("https://" + plane.address() + ":" + member.port()))
-                                .set(StateProperties::clusterToken, plane.storeToken());
+                                .set(StateProperties::clusterToken, plane.storeToken())
+                                .set(
+                                        StateProperties::electionTimeout,
+                                        environment.containsProperty(
+                                                        "kaptan.state.election-timeout")
+                                                ? null
+                                                : ELECTION_TIMEOUT);
                     }
                     if (!initialCluster.isEmpty()) {
                         state.set(StateProperties::initialCluster, initialCluster)

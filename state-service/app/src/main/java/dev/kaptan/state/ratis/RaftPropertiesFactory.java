@@ -7,6 +7,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 import java.io.File;
 import java.util.List;
@@ -33,7 +34,7 @@ final class RaftPropertiesFactory {
         RaftServerConfigKeys.setCloseThreshold(properties, seconds(YEAR_SECONDS));
         transport(properties, settings);
         log(properties, settings);
-        elections(properties, settings.transport() == null);
+        elections(properties, settings.transport());
         // Keep Ratis' retry cache short-lived. Callers handle retries, so it only wastes heap.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(1));
         return properties;
@@ -75,11 +76,15 @@ final class RaftPropertiesFactory {
 
     /**
      * Sets the election timeouts. They are long for a single-member cluster, which never loses its
-     * leader. Otherwise they detect a dead leader within two seconds.
+     * leader. A Ratis follower sleeps for a random timeout and starts an election only if it heard
+     * nothing during that whole sleep, so it notices a dead leader after one to two timeouts.
      */
-    private static void elections(RaftProperties properties, boolean singleMember) {
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(singleMember ? 20_000 : 800));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(singleMember ? 30_000 : 1_400));
+    private static void elections(
+            RaftProperties properties, RatisSettings.@Nullable TransportSettings transport) {
+        boolean singleMember = transport == null;
+        long timeout = transport == null ? 20_000 : transport.electionTimeout().toMillis();
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(timeout));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(timeout * 7 / 4));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
                 properties, millis(singleMember ? 1 : 300));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(

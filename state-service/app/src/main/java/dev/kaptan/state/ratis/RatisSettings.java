@@ -83,7 +83,8 @@ public record RatisSettings(
     public record Peer(String name, String address) {}
 
     /** The settings of the peer port. {@code tls} is null for plaintext. */
-    public record TransportSettings(InetSocketAddress listen, @Nullable PeerTls tls) {}
+    public record TransportSettings(
+            InetSocketAddress listen, @Nullable PeerTls tls, Duration electionTimeout) {}
 
     /**
      * The PEM files for peer TLS: this member's certificate for both server and client use, its

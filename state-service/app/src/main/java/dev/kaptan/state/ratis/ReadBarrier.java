@@ -3,9 +3,12 @@ package dev.kaptan.state.ratis;
 import dev.kaptan.service.concurrent.CoalescedCall;
 import dev.kaptan.state.log.ReplicatedLogException;
 
+import org.apache.ratis.protocol.RaftPeerId;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -21,6 +24,9 @@ final class ReadBarrier {
      * leader's own timeout for confirming the index with a quorum.
      */
     private static final Duration LEADER_CALL_TIMEOUT = ReadIndexResolver.TIMEOUT.plusMillis(500);
+
+    private static final Executor LEADER_CHECKS =
+            CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final RaftGroupView raft;
     private final LeaderClient leaderClient;
@@ -112,10 +118,31 @@ final class ReadBarrier {
 
     private CompletableFuture<Long> requestReadIndex() {
         var leader = raft.leader();
-        return leader == null
-                ? CompletableFuture.failedFuture(ReplicatedLogException.noLeader(null))
-                : leaderClient
+        if (leader == null) {
+            return CompletableFuture.failedFuture(ReplicatedLogException.noLeader(null));
+        }
+        var index =
+                leaderClient
                         .call(leader, PeerCallType.READ_INDEX, EMPTY_PAYLOAD, LEADER_CALL_TIMEOUT)
                         .thenApply(response -> PeerResponseCodec.read(response).number());
+        failOnLeaderChange(index, leader);
+        return index;
+    }
+
+    /**
+     * All reads wait behind this call, which a lost host would leave pending until it times out.
+     */
+    private void failOnLeaderChange(CompletableFuture<Long> index, RaftPeerId leader) {
+        LEADER_CHECKS.execute(() -> {
+            if (index.isDone()) {
+                return;
+            }
+            if (leader.equals(raft.leader())) {
+                failOnLeaderChange(index, leader);
+            } else {
+                executor.execute(
+                        () -> index.completeExceptionally(ReplicatedLogException.noLeader(null)));
+            }
+        });
     }
 }

@@ -73,7 +73,9 @@ class RaftPropertiesFactoryTest {
         return RaftPropertiesFactory.of(
                 settings(
                         new RatisSettings.TransportSettings(
-                                new InetSocketAddress("127.0.0.1", 2380), null)));
+                                new InetSocketAddress("127.0.0.1", 2380),
+                                null,
+                                Duration.ofMillis(800))));
     }
 
     private static RatisSettings settings(RatisSettings.TransportSettings transport) {

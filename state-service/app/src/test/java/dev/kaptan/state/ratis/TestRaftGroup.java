@@ -236,7 +236,8 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
                         .toList();
         int port = Integer.parseInt(addressOf(name).split(":")[1]);
         var transport =
-                new RatisSettings.TransportSettings(new InetSocketAddress("127.0.0.1", port), null);
+                new RatisSettings.TransportSettings(
+                        new InetSocketAddress("127.0.0.1", port), null, Duration.ofMillis(800));
         return new RatisSettings(
                 own,
                 "test",
