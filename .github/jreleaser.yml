@@ -16,6 +16,8 @@ release:
 
 files:
   artifacts:
+    - path: cli/archive/src/install.sh
+    - path: target/archives/SHA256SUMS
     - path: target/archives/java/kaptan-{{projectVersion}}.tar.gz
     - path: target/archives/java/kaptan-{{projectVersion}}.zip
     - path: target/archives/java/kaptan-{{projectVersion}}.cdx.json

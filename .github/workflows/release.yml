@@ -64,6 +64,10 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           path: target/archives
+      # install.sh finds the archives by this list.
+      - run: |
+          for file in */kaptan-*; do (cd "${file%/*}" && sha256sum "${file##*/}"); done >SHA256SUMS
+        working-directory: target/archives
       - id: version
         run: echo "version=${GITHUB_REF_NAME#v}" >>"$GITHUB_OUTPUT"
       - uses: jreleaser/release-action@v2

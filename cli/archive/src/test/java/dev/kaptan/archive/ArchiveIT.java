@@ -101,6 +101,22 @@ class ArchiveIT {
     }
 
     @Test
+    void theInstallScriptInstallsTheBuiltArchive() throws Exception {
+        var output =
+                run(
+                        System.getProperty("java.home"),
+                        "sh",
+                        Path.of("src/install.sh").toAbsolutePath().toString(),
+                        "--from",
+                        TARGET.resolve(NAME + ".tar.gz").toString(),
+                        "--prefix",
+                        "my tools",
+                        "version");
+        var version = NAME.substring("kaptan-".length());
+        assertThat(output).contains("Kaptan " + version + ",", "+kaptan." + version);
+    }
+
+    @Test
     void theZipHasTheSameFilesAsTheTar() throws Exception {
         var inTar =
                 run("", "tar", "-tzf", TARGET.resolve(NAME + ".tar.gz").toString())
