@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -77,13 +78,35 @@ final class AutostartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
-        var warnings = action == Action.ON ? install(cluster) : List.<String>of();
+        var warnings = action == Action.ON ? saveOptionsAndInstall(cluster) : List.<String>of();
         if (action == Action.OFF) {
             cluster.bootService().uninstall();
             if (cluster.exists()) {
                 Files.deleteIfExists(cluster.layout().bootEnvironment());
             }
         }
+        report(cluster, warnings);
+        return 0;
+    }
+
+    /** Installs the service on a new host of a cluster, which also works without it. */
+    static void tryInstall(ClusterHandle cluster) throws InterruptedException {
+        try {
+            report(cluster, install(cluster, environment()));
+        } catch (IOException | IllegalArgumentException e) {
+            System.out.println(
+                    "Warning: this node does not start at boot, because " + e.getMessage());
+        }
+    }
+
+    /** Makes an installed service start this installation, which an upgrade may have moved. */
+    static void retarget(ClusterHandle cluster) throws IOException, InterruptedException {
+        if (cluster.bootService().hasOtherCommand(startCommand(cluster))) {
+            install(cluster, null).forEach(System.out::println);
+        }
+    }
+
+    private static void report(ClusterHandle cluster, List<String> warnings) throws IOException {
         var unit = cluster.bootService().installedAt();
         System.out.println(
                 unit == null
@@ -93,10 +116,10 @@ final class AutostartCommand implements Callable<Integer> {
                         : "This cluster starts at boot, with the options in %s (%s)."
                                 .formatted(cluster.layout().config(), unit));
         warnings.forEach(System.out::println);
-        return 0;
     }
 
-    private List<String> install(ClusterHandle cluster) throws IOException, InterruptedException {
+    private List<String> saveOptionsAndInstall(ClusterHandle cluster)
+            throws IOException, InterruptedException {
         var layout = cluster.layout();
         cluster.require(cluster.isJoinedNode() ? layout.membership() : layout.pki());
         var flags = ConfigFlags.specifiedFlags(spec);
@@ -104,20 +127,35 @@ final class AutostartCommand implements Callable<Integer> {
         DataDirectoryMarker.claim(cluster.directory());
         var config = new ConfigFile(cluster.directory());
         config.write(config.read().with(flags));
+        return install(cluster, environment());
+    }
 
+    private static Map<String, String> environment() {
         var environment = new HashMap<>(System.getenv());
         environment.keySet().removeIf(VARIABLES.asMatchPredicate().negate());
         environment.values().removeIf(String::isEmpty);
         if (!NativeImage.ACTIVE) {
             environment.put("JAVA_HOME", System.getProperty("java.home"));
         }
-        var start = cluster.isJoinedNode() && !cluster.hasSharedControlPlane() ? "join" : "up";
+        return environment;
+    }
+
+    private static List<String> startCommand(ClusterHandle cluster) {
+        return command(
+                cluster,
+                cluster.isJoinedNode() && !cluster.hasSharedControlPlane() ? "join" : "up");
+    }
+
+    private static List<String> install(
+            ClusterHandle cluster, @Nullable Map<String, String> environment)
+            throws IOException, InterruptedException {
+        var layout = cluster.layout();
         var warnings =
                 new ArrayList<>(
                         cluster.bootService()
                                 .install(
                                         new BootService.Spec(
-                                                command(cluster, start),
+                                                startCommand(cluster),
                                                 command(cluster, "down", DownCommand.KEEP_PODS),
                                                 layout.supervisorPid(),
                                                 layout.bootEnvironment(),

@@ -7,6 +7,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.join.NodeRoles;
 import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
@@ -114,11 +115,17 @@ final class ClusterRunner implements AutoCloseable {
         if (!announced) {
             announced = true;
             configFile.write(config.with(ClusterSetting.NODES, options.nodes()));
+            var summary =
+                    options.advertiseAddress() == null
+                            ? readiness.describe(options)
+                            : readiness.withOtherHosts(admin).describe(options)
+                                    + NodeRoles.markControlPlane(
+                                            admin, options.nodeNames().getFirst());
             RunClusterCommand.announce(
                     options,
                     options.store(pki),
                     new SupervisorClient.Ready(
-                            readiness.describe(options)
+                            summary
                                     + PodNetworkModePublisher.publish(admin, mode)
                                     + EngineCommand.notice(options.dataDirectory())
                                     + expiryWarnings(options)

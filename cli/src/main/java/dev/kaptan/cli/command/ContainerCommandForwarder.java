@@ -54,6 +54,7 @@ record ContainerCommandForwarder(ParseResult parsed) {
     private static final Map<String, String> UNSUPPORTED =
             Map.of(
                     "autostart", "it starts with the Docker engine until you stop it",
+                    "init", "it cannot have other hosts",
                     "join", "it cannot have other hosts",
                     "migrate-state", "it cannot use an external etcd",
                     "token", "it cannot have other hosts");

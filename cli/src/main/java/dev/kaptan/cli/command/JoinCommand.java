@@ -1,10 +1,13 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.options.ConfigFlags;
-import dev.kaptan.service.HostName;
+import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.JoinedNodeSettings;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.join.CaCertHash;
@@ -12,12 +15,17 @@ import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.join.ControlPlaneJoinData;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
 import dev.kaptan.standalone.join.NodeJoiner;
+import dev.kaptan.standalone.join.TokenDiscovery;
+import dev.kaptan.standalone.join.VersionSkew;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterLauncher;
 import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.members.MembershipRequestException;
+import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.NodeCredentials;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.process.ApiServerDiscovery;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +42,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /** Joins this host to a cluster; {@link RunNodeAgentCommand} runs its node agent. */
 @Command(
         name = "join",
         description = {
-            "Join this host to a cluster and start its node.",
-            "kaptan token create prints the full command. Without SERVER, starts a node that has"
-                    + " already joined."
+            "Join this host to a cluster, and start its node now and at boot.",
+            "kaptan init and kaptan token create print the full command. Without SERVER, starts a"
+                    + " node that has already joined."
         },
         footer = {
             "  kaptan join 192.0.2.1:6443 --token TOKEN --discovery-token-ca-cert-hash HASH",
@@ -77,11 +84,7 @@ public final class JoinCommand implements Callable<Integer> {
             description = "Hash that identifies the cluster's CA")
     private String hash = "";
 
-    @Option(
-            names = "--node-name",
-            paramLabel = "NAME",
-            description = "Node name; defaults to the hostname")
-    private @Nullable String nodeName;
+    @Mixin private HostOptions host = new HostOptions();
 
     @Option(names = "--control-plane", description = "Join as a control plane node")
     private boolean controlPlane;
@@ -102,6 +105,8 @@ public final class JoinCommand implements Callable<Integer> {
             join(cluster.directory());
             if (options.isForeground()) {
                 restartWithoutToken(cluster);
+            } else {
+                host.enableAutostart(cluster);
             }
         }
         var hint =
@@ -110,8 +115,27 @@ public final class JoinCommand implements Callable<Integer> {
         return cluster.hasSharedControlPlane()
                 ? options.start(
                         ClusterProcessRole.CLUSTER,
-                        _ -> hint + ". " + cluster.command("up") + " starts it again.")
+                        _ ->
+                                describeControlPlane(cluster)
+                                        + hint
+                                        + ". "
+                                        + cluster.command("up")
+                                        + " starts it again.")
                 : options.start(ClusterProcessRole.NODE, _ -> hint + " and kubectl delete node.");
+    }
+
+    /** Counts the store's members, on which availability depends. */
+    private static String describeControlPlane(ClusterHandle cluster) {
+        try (var store =
+                new StoreMembershipClient(new StoreEndpointsFile(cluster.directory()).read())) {
+            int members = store.list().size();
+            return members == 2
+                    ? "The control plane has 2 nodes and needs both: join a third one soon.\n"
+                    : "The control plane has %d nodes and survives the loss of %d.\n"
+                            .formatted(members, (members - 1) / 2);
+        } catch (IOException | MembershipRequestException e) {
+            return "The control plane's nodes cannot be counted: " + e.getMessage() + "\n";
+        }
     }
 
     /**
@@ -143,13 +167,19 @@ public final class JoinCommand implements Callable<Integer> {
                     "--token must have the form abcdef.0123456789abcdef, as printed by kaptan"
                             + " token create");
         }
+        var name = host.nodeName();
+        requireNotJoined(dataDirectory);
+        var version =
+                new TokenDiscovery(address(server), known, new CaCertHash(hash)).serverVersion();
+        new VersionSkew(KaptanVersion.CURRENT).requireSameAs(version);
+        var release = controlPlane ? requireRelease(version) : null;
         try (var _ = Platform.current().createPrivateFiles();
                 var directory = DataDirectory.open(dataDirectory)) {
-            requireNotJoined(directory.path());
-            var nodeJoiner = new NodeJoiner(directory.path(), address(server), name());
-            if (controlPlane) {
+            var nodeJoiner = new NodeJoiner(directory.path(), address(server), name);
+            if (release != null) {
                 joinControlPlane(
                         directory.path(),
+                        release,
                         nodeJoiner.fetchControlPlaneData(
                                 known, new CaCertHash(hash), requireCertificateKey()));
             } else {
@@ -161,6 +191,18 @@ public final class JoinCommand implements Callable<Integer> {
                         "This host has joined %s as node %s.%n", member.server(), member.node());
             }
         }
+    }
+
+    /** Returns the cluster's Kubernetes release, which all of its API servers must serve. */
+    private KubernetesRelease requireRelease(String gitVersion) {
+        var release = KubernetesRelease.parse(gitVersion.substring(0, gitVersion.indexOf('+')));
+        var requested = options.settings().get(ClusterSetting.KUBERNETES_VERSION);
+        if (requested != null && !KubernetesRelease.parse(requested).equals(release)) {
+            throw new IllegalArgumentException(
+                    "the cluster serves Kubernetes %s: omit --kubernetes-version"
+                            .formatted(release));
+        }
+        return release;
     }
 
     private String requireCertificateKey() {
@@ -176,9 +218,12 @@ public final class JoinCommand implements Callable<Integer> {
      * Saves the files that a new control plane node needs before {@link RunClusterCommand} starts
      * it.
      */
-    private static void joinControlPlane(Path directory, ControlPlaneJoinData joinData)
+    private static void joinControlPlane(
+            Path directory, KubernetesRelease release, ControlPlaneJoinData joinData)
             throws IOException {
         JoinedNodeSettings.reserveServiceNetwork(directory, joinData.serviceRange());
+        var config = new ConfigFile(directory);
+        config.write(config.read().with(ClusterSetting.KUBERNETES_VERSION, release));
         joinData.save(directory);
         System.out.printf(
                 "This host is joining the control plane as node %s.%n", joinData.plane().node());
@@ -217,15 +262,5 @@ public final class JoinCommand implements Callable<Integer> {
         return uri.getPort() < 0
                 ? URI.create("https://" + uri.getHost() + ":" + ClusterOptions.DEFAULT_PORT)
                 : URI.create("https://" + uri.getHost() + ":" + uri.getPort());
-    }
-
-    private String name() {
-        var name = nodeName == null ? HostName.get().toLowerCase(Locale.ROOT) : nodeName;
-        if (!name.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
-            throw new IllegalArgumentException(
-                    "'%s' is not a valid node name: specify one made of a-z, 0-9, '-' and '.' with --node-name"
-                            .formatted(name));
-        }
-        return name;
     }
 }

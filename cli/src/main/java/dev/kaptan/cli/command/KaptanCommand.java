@@ -57,6 +57,7 @@ public final class KaptanCommand implements Runnable {
                     RestoreCommand.class,
                     MigrateStateCommand.class,
                     StartStoreCommand.class,
+                    InitCommand.class,
                     TokenCommand.class,
                     JoinCommand.class,
                     EngineCommand.class,

@@ -10,9 +10,11 @@ import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 import dev.kaptan.standalone.lifecycle.ClusterState;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.platform.BootService;
+import dev.kaptan.standalone.upgrade.RestartPermit;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.util.List;
@@ -25,12 +27,20 @@ import java.util.concurrent.Callable;
         description = {
             "Restart a cluster or a joined node while its Pods keep running.",
             "Use it after an upgrade, or to change options. It takes the options of up."
+                    + " Control plane nodes wait for each other."
         },
         footer = {"  kaptan restart", "  kaptan restart --nodes 3"},
         modelTransformer = ConfigFlags.class)
 final class RestartCommand implements Callable<Integer> {
 
     @Mixin private StartOptions options = new StartOptions();
+
+    @Option(
+            names = "--force",
+            description =
+                    "Restart even if the store loses its quorum or the versions of the nodes do not"
+                            + " fit")
+    private boolean force;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -55,6 +65,22 @@ final class RestartCommand implements Callable<Integer> {
         var role = cluster.isJoinedNode() ? ClusterProcessRole.NODE : ClusterProcessRole.CLUSTER;
         var launcher = new ClusterLauncher(cluster, System.out);
         launcher.prepare(role); // while the cluster still serves
+        try (var permit = new RestartPermit(cluster, System.out::println)) {
+            if (!force) {
+                permit.acquire();
+            }
+            AutostartCommand.retarget(cluster);
+            return restart(launcher, role, config, previous);
+        }
+    }
+
+    private int restart(
+            ClusterLauncher launcher,
+            ClusterProcessRole role,
+            ClusterConfig config,
+            ClusterConfig previous)
+            throws IOException, InterruptedException {
+        var cluster = launcher.cluster();
         var service = cluster.bootService();
         if (service.isActive()) {
             // The service manager reacts to an exit by running the stop command, so it must

@@ -194,7 +194,9 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                                     ? List.<ClusterReadiness.NodeReport>of()
                                     : ClusterReadiness.since(start, List.of(node)).nodes();
                     if (!reports.isEmpty() && reports.getFirst().ready()) {
-                        return "Node %s of %s is ready.%n".formatted(member.node(), member.server())
+                        var all = new ClusterReadiness(reports).withOtherHosts(client);
+                        return "Node %s of %s is ready: %s.%n"
+                                        .formatted(member.node(), member.server(), all.count())
                                 + reports.getFirst().warningLine();
                     }
                     reason = reports.isEmpty() ? reason : reports.getFirst().reason();

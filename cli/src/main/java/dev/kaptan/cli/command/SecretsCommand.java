@@ -5,9 +5,15 @@ import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
 import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.kms.KmsPluginPool;
+import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.pki.SharedEncryptionKeys;
+import dev.kaptan.standalone.store.EncryptionKeyPublisher;
 import dev.kaptan.standalone.store.EtcdStoreFactory;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,11 +22,13 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
 /** Manages the keys for encryption at rest while the cluster is running. */
 @Command(
@@ -31,6 +39,8 @@ import java.util.concurrent.Callable;
         },
         footer = {"  kaptan secrets keys", "  kaptan secrets rotate"})
 public final class SecretsCommand implements Callable<Integer> {
+
+    private static final Duration DISTRIBUTION_TIMEOUT = Duration.ofSeconds(30);
 
     enum Action {
         /** Lists the keys and how many objects use each. */
@@ -62,17 +72,26 @@ public final class SecretsCommand implements Callable<Integer> {
                             + " sync; defaults to the one in the data directory")
     private List<Path> configs = List.of();
 
+    /** Null unless the control plane has several nodes, each with its own file. */
+    private @Nullable EncryptionKeyPublisher publisher;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (action != Action.KEYS && configs.isEmpty()) {
-            ControlPlaneConfig.requireSingleNode(
-                    store.cluster().directory(), "cannot change the keys on this node alone");
-        }
         var keys = new EncryptionKeyFile(config());
         ReloadingEncryptionConfig.read(
                 keys.path()); // fails with the file name if the file is unusable
         try (var plugins = KmsPluginPool.forCommand();
-                var opened = EtcdStoreFactory.open(store.endpoints())) {
+                var opened = EtcdStoreFactory.open(store.endpoints());
+                var cleanups = new Cleanups()) {
+            var plane =
+                    configs.isEmpty() ? ControlPlaneConfig.read(store.cluster().directory()) : null;
+            if (plane != null && action != Action.KEYS) {
+                var members = cleanups.own(new StoreMembershipClient(store.endpoints()));
+                var shared =
+                        new SharedEncryptionKeys(
+                                opened, plane.storeToken(), store.cluster().layout());
+                publisher = new EncryptionKeyPublisher(shared, members::list, DISTRIBUTION_TIMEOUT);
+            }
             return switch (action) {
                 case KEYS -> list(keys, objects(keys, opened, plugins));
                 case ROTATE -> rotate(keys, opened, plugins);
@@ -96,8 +115,17 @@ public final class SecretsCommand implements Callable<Integer> {
         return cluster.require(cluster.layout().encryptionConfig());
     }
 
-    private List<Path> copies() {
-        return configs.stream().skip(1).toList();
+    private void change(EncryptionKeyFile file, UnaryOperator<String> change)
+            throws IOException, InterruptedException {
+        if (publisher == null) {
+            file.change(change, configs.stream().skip(1).toList());
+        } else {
+            publisher.change(change);
+        }
+    }
+
+    private static void awaitReload() throws InterruptedException {
+        Thread.sleep(ReloadingEncryptionConfig.RELOAD_INTERVAL.multipliedBy(2));
     }
 
     private static int list(EncryptionKeyFile file, StorageReencryptor objects) throws IOException {
@@ -124,8 +152,12 @@ public final class SecretsCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         boolean usesKms = EncryptionConfigEditor.usesOnlyKms(file.text());
         if (!usesKms) {
-            file.change(text -> EncryptionConfigEditor.withNewKey(text, Instant.now()), copies());
-            Thread.sleep(ReloadingEncryptionConfig.RELOAD_INTERVAL.multipliedBy(2));
+            change(file, text -> EncryptionConfigEditor.withNewKey(text, Instant.now()));
+            awaitReload();
+        } else if (publisher != null) {
+            publisher.change(
+                    UnaryOperator.identity()); // replaces the copy for nodes that join later
+            awaitReload();
         }
         var result = objects(file, opened, plugins).run();
         if (usesKms) {
@@ -145,11 +177,14 @@ public final class SecretsCommand implements Callable<Integer> {
     }
 
     private int removeUnusedKeys(EncryptionKeyFile file, StorageReencryptor objects)
-            throws IOException {
+            throws IOException, InterruptedException {
+        if (publisher != null) {
+            publisher.awaitAllNodes(); // until then, a node may write with an older key
+            awaitReload();
+        }
         var used = objects.keyUsage();
         var before = EncryptionConfigEditor.keyNamesIn(file.text());
-        file.change(
-                text -> EncryptionConfigEditor.withoutUnusedKeys(text, used.keySet()), copies());
+        change(file, text -> EncryptionConfigEditor.withoutUnusedKeys(text, used.keySet()));
         before.removeAll(EncryptionConfigEditor.keyNamesIn(file.text()));
         System.out.println(
                 before.isEmpty()

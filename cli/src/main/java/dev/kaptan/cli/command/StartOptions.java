@@ -56,9 +56,13 @@ final class StartOptions {
 
     /** Returns the flags for the cluster's JVM, which validates and saves them. */
     List<String> flags() throws IOException {
+        return flags(cluster(), settings());
+    }
+
+    static List<String> flags(ClusterHandle cluster, Map<ClusterSetting, String> settings) {
         var flags = new ArrayList<String>();
-        settings().forEach((setting, value) -> flags.add(setting.flag() + "=" + value));
-        var name = cluster().name();
+        settings.forEach((setting, value) -> flags.add(setting.flag() + "=" + value));
+        var name = cluster.name();
         if (name != null && !name.equals(Installation.DEFAULT_CLUSTER)) {
             flags.add("--name=" + name);
         }

@@ -68,10 +68,23 @@ public final class TokenCommand {
             throw new IllegalArgumentException("--ttl must be greater than zero, such as 24h");
         }
         var cluster = selector.cluster();
+        boolean wasOpen = cluster.hasSharedControlPlane();
+        var command = joinCommand(cluster, ttl, controlPlane);
+        if (controlPlane && !wasOpen) {
+            System.err.println(
+                    "The store now accepts other control plane nodes; the API server restarted.");
+        }
+        System.out.println(command);
+        return 0;
+    }
+
+    /** Creates a token and returns the command that joins a host with it. */
+    static String joinCommand(ClusterHandle cluster, Duration ttl, boolean controlPlane)
+            throws IOException, InterruptedException {
         cluster.requireRunning();
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (controlPlane) {
-            openControlPlane(cluster);
+            cluster.request("open");
         }
         var dataDirectory = cluster.directory();
         try (var client = ApiClientFactory.client(kubeconfig)) {
@@ -92,23 +105,13 @@ public final class TokenCommand {
             var token = objects.create(ttl, Instant.now(), new SecureRandom());
             var more = controlPlane ? uploadKeys(dataDirectory, objects, token) : "";
             awaitSignature(client, token);
-            System.out.printf(
-                    "%s join %s --token %s --discovery-token-ca-cert-hash %s%s%n",
-                    cluster.installation().command(),
-                    server,
-                    token.text(),
-                    CaCertHash.of(ca).text(),
-                    more);
-        }
-        return 0;
-    }
-
-    private static void openControlPlane(ClusterHandle cluster) throws IOException {
-        boolean wasOpen = cluster.hasSharedControlPlane();
-        cluster.request("open");
-        if (!wasOpen) {
-            System.err.println(
-                    "The store now accepts other control plane nodes; the API server restarted.");
+            return "%s join %s --token %s --discovery-token-ca-cert-hash %s%s"
+                    .formatted(
+                            cluster.installation().command(),
+                            server,
+                            token.text(),
+                            CaCertHash.of(ca).text(),
+                            more);
         }
     }
 
@@ -116,7 +119,7 @@ public final class TokenCommand {
      * Returns kubeadm's default TTL. Control plane tokens expire sooner, because they can download
      * the cluster's keys.
      */
-    private static Duration defaultTtl(boolean controlPlane) {
+    static Duration defaultTtl(boolean controlPlane) {
         return Duration.ofHours(controlPlane ? 2 : 24);
     }
 

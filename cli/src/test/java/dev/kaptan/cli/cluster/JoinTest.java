@@ -3,6 +3,7 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.join.BootstrapResourceCreator;
@@ -88,6 +89,13 @@ class JoinTest {
         var forged = new BootstrapToken(token.id(), "0123456789abcdef");
         assertThatThrownBy(() -> discovery(forged, CaCertHash.of(ca).text()).certificateAuthority())
                 .hasMessageContaining("the secret part of the token");
+    }
+
+    @Test
+    void aVerifiedServerReportsItsRelease() throws InterruptedException {
+        var version =
+                discovery(token(Duration.ofHours(1)), CaCertHash.of(ca).text()).serverVersion();
+        assertThat(version).isEqualTo("v1.37.0+kaptan." + KaptanVersion.CURRENT.text());
     }
 
     @Test

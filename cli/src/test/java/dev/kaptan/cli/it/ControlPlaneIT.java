@@ -12,8 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Follows the runbook for a control plane on three hosts, any one of which may fail. */
@@ -45,9 +43,8 @@ class ControlPlaneIT {
                 var second = new SimulatedHost("second", "192.0.2.2", scratch.resolve("2"));
                 var third = new SimulatedHost("third", "192.0.2.3", scratch.resolve("3"))) {
             List.of(first, second, third).forEach(each -> each.plugInto(network));
-            first.kaptan(
-                    "up", "--engine", "embedded", "--apiserver-advertise-address", first.address());
-            var line = joinCommand(first);
+            var line =
+                    first.kaptan("init", "--control-plane", "--engine=embedded", "--no-autostart");
             join(second, line);
             join(third, line);
             awaitServers(third, "192.0.2.1 192.0.2.2 192.0.2.3");
@@ -55,7 +52,7 @@ class ControlPlaneIT {
             deployService(first);
             assertRequestsContinueWithout(first, second, third);
             awaitServers(third, "192.0.2.2 192.0.2.3");
-            awaitStatus(third, "node", "node-1", "Ready", "Unknown");
+            awaitStatus(third, "node", first.name(), "Ready", "Unknown");
             third.kubectl(
                     "create", "deployment", "later", "--image=kaptan.dev/hello:1", "--replicas=2");
             awaitStatus(second, "deployment", "later", "Available", "True");
@@ -87,7 +84,7 @@ class ControlPlaneIT {
         var nodes =
                 simulatedHost.kubectl(
                         "get", "pods", "-l", "app=hello", "-o", "jsonpath={..spec.nodeName}");
-        assertThat(nodes).contains("node-1").contains("second");
+        assertThat(nodes).contains("first").contains("second");
     }
 
     /**
@@ -120,17 +117,11 @@ class ControlPlaneIT {
                 Math.round(system.getSystemLoadAverage() / system.getAvailableProcessors()), 1, 10);
     }
 
-    private static List<String> joinCommand(SimulatedHost first) {
-        var printed = first.kaptan("token", "create", "--control-plane");
-        var line = printed.lines().filter(each -> each.startsWith("./kaptan join ")).findFirst();
-        var args = new ArrayList<>(Arrays.asList(line.orElseThrow().strip().split(" ")));
+    private static void join(SimulatedHost simulatedHost, String printed) {
         // Docker's containers would run in the outer host's network.
-        args.addAll(List.of("--engine", "embedded"));
-        return args.subList(2, args.size());
-    }
-
-    private static void join(SimulatedHost simulatedHost, List<String> line) {
-        simulatedHost.kaptan("join", line.toArray(String[]::new));
+        simulatedHost
+                .tryJoin(printed, "--control-plane", "--engine=embedded", "--no-autostart")
+                .orThrow();
         awaitStatus(simulatedHost, "node", simulatedHost.name(), "Ready", "True");
     }
 

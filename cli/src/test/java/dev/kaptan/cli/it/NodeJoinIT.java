@@ -134,10 +134,9 @@ class NodeJoinIT {
     /** Runs, on the second host, the join command that the first host prints. */
     private static void join(SimulatedHost first, SimulatedHost second) {
         var printed = first.kaptan("token", "create");
-        var line = printed.lines().filter(each -> each.startsWith("./kaptan join ")).findFirst();
         // Docker's containers would run in the outer host's network.
-        var args = (line.orElseThrow().strip() + " --engine embedded").split(" ");
-        second.kaptan("join", Arrays.copyOfRange(args, 2, args.length));
+        var joined = second.tryJoin(printed, "--token", "--engine=embedded", "--no-autostart");
+        assertThat(joined.orThrow()).contains("2 of 2 nodes ready");
         awaitReady(first, second, "True");
     }
 

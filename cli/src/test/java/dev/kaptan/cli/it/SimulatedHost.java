@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A simulated host with its own hostname, network and container engine, built from Linux
@@ -16,7 +18,9 @@ import java.util.Map;
  */
 final class SimulatedHost implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(8);
+    /** Covers a restart that waits for two others on a busy host. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
     private static final Path PLUGINS =
             Path.of(
                     System.getenv()
@@ -27,6 +31,9 @@ final class SimulatedHost implements AutoCloseable {
     private final Path dataDirectory;
     private final ExternalCommand.BackgroundProcess namespaces;
     private final String pid;
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("KAPTAN_DIST", LaunchedCluster.DIST.toString()));
+    private String launcher = "./kaptan";
 
     /**
      * @param address an address in a /24 network
@@ -115,6 +122,30 @@ final class SimulatedHost implements AutoCloseable {
         return run(List.of("ip", "route", "get", other)).output().contains(" dev " + device);
     }
 
+    /** Runs later commands with this program in place of {@code ./kaptan}. */
+    void use(Path kaptan, Map<String, String> variables) {
+        launcher = kaptan.toString();
+        environment.clear();
+        environment.putAll(variables);
+    }
+
+    /** Runs the last of the printed join commands that contain the given text. */
+    ExternalCommand.Result tryJoin(String printed, String text, String... options) {
+        var line =
+                printed.lines()
+                        .filter(each -> each.contains("kaptan join ") && each.contains(text));
+        var words = Stream.of(line.toList().getLast().strip().split(" ")).skip(2);
+        return tryKaptan("join", Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+    }
+
+    Path dataDirectory() {
+        return dataDirectory;
+    }
+
+    ExternalCommand.BackgroundProcess startShell(String script) {
+        return command(List.of("sh", "-c", script)).start();
+    }
+
     String name() {
         return name;
     }
@@ -129,7 +160,7 @@ final class SimulatedHost implements AutoCloseable {
     }
 
     ExternalCommand.Result tryKaptan(String command, String... more) {
-        var args = new ArrayList<>(List.of("./kaptan", command));
+        var args = new ArrayList<>(List.of(launcher, command));
         args.addAll(List.of("--data-dir", dataDirectory.toString()));
         args.addAll(List.of(more));
         return run(args);
@@ -137,7 +168,7 @@ final class SimulatedHost implements AutoCloseable {
 
     /** Starts {@code ./kaptan} in the background. */
     ExternalCommand.BackgroundProcess startKaptan(String command, String option) {
-        return command(List.of("./kaptan", command, option, "--data-dir=" + dataDirectory)).start();
+        return command(List.of(launcher, command, option, "--data-dir=" + dataDirectory)).start();
     }
 
     String kubectl(String... args) {
@@ -146,7 +177,7 @@ final class SimulatedHost implements AutoCloseable {
 
     /** Runs kubectl and returns its output, including errors. */
     String tryKubectl(String... args) {
-        var all = new ArrayList<>(List.of("./kaptan", "kubectl"));
+        var all = new ArrayList<>(List.of(launcher, "kubectl"));
         all.addAll(List.of("--data-dir", dataDirectory.toString(), "--request-timeout=20s"));
         all.addAll(List.of(args));
         return run(all).output().strip();
@@ -189,8 +220,7 @@ final class SimulatedHost implements AutoCloseable {
     }
 
     private ExternalCommand command(List<String> command) {
-        return ExternalCommand.of(inside(command))
-                .with(Map.of("KAPTAN_DIST", LaunchedCluster.DIST.toString()));
+        return ExternalCommand.of(inside(command)).with(environment);
     }
 
     @Override

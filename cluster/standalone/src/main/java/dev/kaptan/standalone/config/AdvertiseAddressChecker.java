@@ -3,7 +3,9 @@ package dev.kaptan.standalone.config;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.Optional;
 
@@ -11,6 +13,21 @@ import java.util.Optional;
 public final class AdvertiseAddressChecker {
 
     private AdvertiseAddressChecker() {}
+
+    /**
+     * Returns the source address of the host's default route, without sending a packet.
+     *
+     * @throws IllegalArgumentException if there is no such route
+     */
+    public static String ofDefaultRoute() {
+        try (var socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress("203.0.113.1", 9)); // reserved by RFC 5737
+            return socket.getLocalAddress().getHostAddress();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "this host has no default route: specify --apiserver-advertise-address", e);
+        }
+    }
 
     /**
      * Returns the problem and its fix; empty if the host has the address, or none is advertised.

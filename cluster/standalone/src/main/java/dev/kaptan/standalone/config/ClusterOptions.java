@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -72,6 +73,10 @@ public record ClusterOptions(
         }
         if (controlPlane != null) {
             requireOneMember(controlPlane, port, stateMembers, nodes);
+        }
+        if (nodes > 1 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
+            throw new IllegalArgumentException(
+                    "a host of kaptan init runs exactly one node: omit --nodes");
         }
         dataDirectory = dataDirectory.toAbsolutePath().normalize();
     }
@@ -178,9 +183,17 @@ public record ClusterOptions(
                 features);
     }
 
+    /** Returns the node name from {@code kaptan init} or {@code kaptan join}; otherwise null. */
+    @Nullable String hostNodeName() {
+        return controlPlane != null && controlPlane.node() != null
+                ? controlPlane.node()
+                : ClusterMetadata.read(dataDirectory).nodeName();
+    }
+
     public List<String> nodeNames() {
-        if (controlPlane != null && controlPlane.node() != null) {
-            return List.of(controlPlane.node());
+        var named = hostNodeName();
+        if (named != null) {
+            return List.of(named);
         }
         return IntStream.rangeClosed(1, nodes).mapToObj(i -> "node-" + i).toList();
     }

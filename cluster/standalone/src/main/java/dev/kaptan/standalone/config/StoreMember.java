@@ -3,6 +3,7 @@ package dev.kaptan.standalone.config;
 import static dev.kaptan.standalone.config.ClusterOptions.LOOPBACK;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -28,7 +29,7 @@ public record StoreMember(String name, String directory, String peerHost, int po
         return new StoreMember(
                 index > 0
                         ? "member-" + (index + 1)
-                        : plane == null || plane.node() == null ? "default" : plane.node(),
+                        : Objects.requireNonNullElse(options.hostNodeName(), "default"),
                 directory(index),
                 plane == null ? LOOPBACK : plane.address(),
                 options.statePort() + offset,

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
  * @param storeMembers the store's member count
  * @param storeBasePort the API port from which the members' peer ports were derived
  * @param podCidr the Pod IP range, if the engine does not choose it
+ * @param nodeName the name that {@code kaptan init} gave to this host's node
  */
 public record ClusterMetadata(
         @Nullable String name,
@@ -34,7 +35,8 @@ public record ClusterMetadata(
         @Nullable String serviceCidr,
         @Nullable Integer storeMembers,
         @Nullable Integer storeBasePort,
-        @Nullable String podCidr) {
+        @Nullable String podCidr,
+        @Nullable String nodeName) {
 
     public static final String SIMULATED = "simulated";
     public static final String EMBEDDED = "embedded";
@@ -46,7 +48,7 @@ public record ClusterMetadata(
     static final String NAME = "metadata.yaml";
 
     private static final ClusterMetadata EMPTY =
-            new ClusterMetadata(null, null, null, null, null, null);
+            new ClusterMetadata(null, null, null, null, null, null, null);
 
     private static final String HEADER = "# Written by Kaptan. The options are in config.yaml.\n";
 
@@ -99,12 +101,14 @@ public record ClusterMetadata(
                 values.get("service-cidr"),
                 members == null ? null : Integer.valueOf(members),
                 port == null ? null : Integer.valueOf(port),
-                values.get("pod-cidr"));
+                values.get("pod-cidr"),
+                values.get("node-name"));
     }
 
     private void write(Path dataDirectory) throws IOException {
         var values = new LinkedHashMap<String, @Nullable Object>();
         values.put("name", name);
+        values.put("node-name", nodeName);
         values.put("engine", engine);
         values.put("service-cidr", serviceCidr);
         values.put("pod-cidr", podCidr);
@@ -137,22 +141,31 @@ public record ClusterMetadata(
     }
 
     public ClusterMetadata withName(String name) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
+        return new ClusterMetadata(
+                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
     }
 
     public ClusterMetadata withEngine(@Nullable String engine) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
+        return new ClusterMetadata(
+                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
     }
 
     public ClusterMetadata withServiceCidr(@Nullable String serviceCidr) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
+        return new ClusterMetadata(
+                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
     }
 
     public ClusterMetadata withStore(int members, @Nullable Integer basePort) {
-        return new ClusterMetadata(name, engine, serviceCidr, members, basePort, podCidr);
+        return new ClusterMetadata(name, engine, serviceCidr, members, basePort, podCidr, nodeName);
+    }
+
+    public ClusterMetadata withNodeName(String nodeName) {
+        return new ClusterMetadata(
+                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
     }
 
     public ClusterMetadata withPodCidr(@Nullable String podCidr) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
+        return new ClusterMetadata(
+                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
     }
 }

@@ -21,8 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param address the address at which other nodes reach this node's API server and store member
  * @param port the API port, from which the other ports are derived
- * @param node this node's name; null on the cluster's first host, which uses {@code node-1} and so
- *     on
+ * @param node this node's name; null on the cluster's first host
  * @param podRange the cluster's Pod CIDR
  * @param storeToken the cluster token that identifies the store
  * @param others the last known client URLs of the store members on other nodes

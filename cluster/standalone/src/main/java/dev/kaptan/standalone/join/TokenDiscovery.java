@@ -10,6 +10,8 @@ import dev.kaptan.service.tls.TlsContexts;
 import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 
+import tools.jackson.databind.json.JsonMapper;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -70,6 +72,19 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
         return ca;
     }
 
+    /**
+     * Verifies the server and returns the {@code gitVersion} of its {@code /version}.
+     *
+     * @throws JoinException as {@link #certificateAuthority} does
+     */
+    public String serverVersion() throws InterruptedException {
+        var tls = CaBundleSslContexts.forServer(server.getHost(), certificateAuthority());
+        var request =
+                HttpRequest.newBuilder(server.resolve("/version"))
+                        .header("Authorization", "Bearer " + token.text());
+        return JsonMapper.shared().readTree(send(tls, request)).path("gitVersion").asString("");
+    }
+
     private static String authority(String kubeconfig) {
         var config = ModelSerialization.SHARED.unmarshal(kubeconfig, Config.class);
         var cluster = config.getClusters().getFirst().getCluster();
@@ -79,23 +94,25 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
     }
 
     private Map<String, String> read(SSLContext tls) throws InterruptedException {
+        var body = send(tls, HttpRequest.newBuilder(server.resolve(PATH)));
+        var info = ModelSerialization.SHARED.unmarshal(body, ConfigMap.class);
+        return Objects.requireNonNullElse(info.getData(), Map.of());
+    }
+
+    private String send(SSLContext tls, HttpRequest.Builder request) throws InterruptedException {
         try (var client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build()) {
-            var request = HttpRequest.newBuilder(server.resolve(PATH)).build();
-            var response = BoundedHttpCall.send(client, request, MAX_RESPONSE_BYTES, TIMEOUT);
+            var response =
+                    BoundedHttpCall.send(client, request.build(), MAX_RESPONSE_BYTES, TIMEOUT);
             if (response.statusCode() != 200) {
                 throw new JoinException(
                         "%s does not allow nodes to join (HTTP %d): run %s to enable it"
                                 .formatted(server, response.statusCode(), TOKEN_CREATE_HINT));
             }
-            var info =
-                    ModelSerialization.SHARED.unmarshal(
-                            new String(response.body(), StandardCharsets.UTF_8), ConfigMap.class);
-            return Objects.requireNonNullElse(info.getData(), Map.of());
+            return new String(response.body(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new JoinException(
-                    "%s does not respond (%s): check the address, and whether the cluster was started"
-                                    .formatted(server, RootCause.message(e))
-                            + " with --apiserver-advertise-address",
+                    "%s does not respond (%s): check the address and the firewall"
+                            .formatted(server, RootCause.message(e)),
                     e);
         }
     }

@@ -94,7 +94,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
         return name.replace('/', '-');
     }
 
-    private static String encrypt(String text, String key, SecureRandom random) {
+    static String encrypt(String text, String key, SecureRandom random) {
         var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
@@ -133,7 +133,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
         return new ControlPlaneKeys(files);
     }
 
-    private static String decrypt(String text, String key) {
+    static String decrypt(String text, String key) {
         var whole = Base64.getDecoder().decode(text);
         try {
             var nonce = Arrays.copyOf(whole, NONCE_BYTES);

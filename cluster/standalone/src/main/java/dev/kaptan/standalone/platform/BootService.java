@@ -16,13 +16,14 @@ public interface BootService {
      *
      * @param pidFile holds the pid of the background process that {@code start} launches
      * @param environmentFile the file for {@code environment}, which may contain passwords
+     * @param environment null keeps the saved variables
      */
     record Spec(
             List<String> start,
             List<String> stop,
             Path pidFile,
             Path environmentFile,
-            Map<String, String> environment) {}
+            @Nullable Map<String, String> environment) {}
 
     /** The implementation for hosts without a supported service manager; {@code install} fails. */
     BootService UNSUPPORTED =
@@ -63,6 +64,11 @@ public interface BootService {
      * it.
      */
     void expectExit() throws IOException, InterruptedException;
+
+    /** Returns whether the service is installed with another start command. */
+    default boolean hasOtherCommand(List<String> start) throws IOException {
+        return false;
+    }
 
     /** Returns whether the service manager currently runs the cluster. */
     default boolean isActive() throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,6 +44,12 @@ record SystemdService(
         return Files.exists(unit) && Files.readAllLines(unit).contains(description()) ? unit : null;
     }
 
+    @Override
+    public boolean hasOtherCommand(List<String> start) throws IOException {
+        return installedAt() != null
+                && !Files.readAllLines(unit).contains("ExecStart=" + commandLine(start));
+    }
+
     private String description() {
         return "Description=Kaptan cluster in " + escape(dataDirectory);
     }
@@ -65,7 +72,9 @@ record SystemdService(
                     "%s starts another cluster (%s): give one of the two a --name"
                             .formatted(unit.getFileName(), other));
         }
-        writeEnvironment(spec);
+        if (spec.environment() != null) {
+            writeEnvironment(spec.environmentFile(), spec.environment());
+        }
         DurableFiles.write(unit, render(spec), DurableFiles.Mode.READABLE);
         if (!run("daemon-reload") || !run("enable", "-q", unit.getFileName().toString())) {
             throw new IOException("systemd rejected " + unit);
@@ -80,10 +89,11 @@ record SystemdService(
     }
 
     /** Writes the environment to a private file, because every user can read the unit. */
-    private static void writeEnvironment(Spec spec) throws IOException {
+    private static void writeEnvironment(Path file, Map<String, String> environment)
+            throws IOException {
         DurableFiles.write(
-                spec.environmentFile(),
-                spec.environment().entrySet().stream()
+                file,
+                environment.entrySet().stream()
                         .map(variable ->
                                 variable.getKey()
                                         + "=\""

@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -278,6 +279,28 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                 .findFirst();
     }
 
+    /**
+     * Adds the nodes of other hosts, which need not have reported since this host started. Returns
+     * this readiness if they cannot be listed.
+     */
+    public ClusterReadiness withOtherHosts(KubernetesClient client) {
+        try {
+            var known = Set.copyOf(names());
+            var others =
+                    of(client.nodes().list().getItems()).nodes().stream()
+                            .filter(node -> !known.contains(node.name()));
+            return new ClusterReadiness(Stream.concat(nodes.stream(), others).toList());
+        } catch (KubernetesClientException e) {
+            return this;
+        }
+    }
+
+    /** Returns the count for the user, such as {@code 2 of 3 nodes ready}. */
+    public String count() {
+        return "%d of %d nodes ready"
+                .formatted(nodes.stream().filter(NodeReport::ready).count(), nodes.size());
+    }
+
     public ClusterReadiness without(List<String> removed) {
         return new ClusterReadiness(
                 nodes.stream().filter(node -> !removed.contains(node.name())).toList());
@@ -312,10 +335,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     public String describe(ClusterOptions options) {
-        var ready = nodes.stream().filter(NodeReport::ready).count();
-        var head =
-                "Kaptan is up: the API is at %s, %d of %d nodes ready.%n"
-                        .formatted(options.server(), ready, nodes.size());
+        var head = "Kaptan is up: the API is at %s, %s.%n".formatted(options.server(), count());
         if (options.engine() instanceof NodeEngine.Simulated) {
             head +=
                     "Containers are simulated: Pods become ready, but nothing runs in them.%n"

@@ -18,6 +18,7 @@ import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.metrics.ServiceMetrics;
+import dev.kaptan.standalone.pki.SharedEncryptionKeys;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 import dev.kaptan.state.EmbeddedMember;
 import dev.kaptan.state.StateProperties;
@@ -25,6 +26,7 @@ import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.node.StateNode;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,7 +93,27 @@ public final class StoreComponent implements Component {
                                     options.storeMembers().stream().map(this::component).toList()));
             members.start(members.names());
         }
+        receiveEncryptionKeys(stop);
         return Status.READY;
+    }
+
+    private void receiveEncryptionKeys(Cleanups stop) throws IOException {
+        var plane = options.controlPlane();
+        if (plane == null) {
+            return;
+        }
+        var layout = new DataDirectoryLayout(options.dataDirectory());
+        var keys =
+                new SharedEncryptionKeys(
+                        stop.own(openLocalStore(new SimpleMeterRegistry())),
+                        plane.storeToken(),
+                        layout);
+        long member = running.getFirst().store().status().self().id();
+        if (plane.joining()) {
+            // The keys of the join command may predate a rotation. The API server starts later.
+            keys.receive(member);
+        }
+        stop.add(new EncryptionKeyReceiver(keys, member));
     }
 
     private Component component(StoreMember member) {
@@ -174,14 +196,12 @@ public final class StoreComponent implements Component {
      * the API server reaches over the network so that it can fail over.
      */
     public @Nullable Function<MeterRegistry, KeyValueStore> localStore() {
-        return options.stateMembers() == 1
-                ? meters ->
-                        new LocalKeyValueStore(
-                                local,
-                                new DiskReserve(options.dataDirectory()),
-                                Clock.systemUTC(),
-                                meters)
-                : null;
+        return options.stateMembers() == 1 ? this::openLocalStore : null;
+    }
+
+    private KeyValueStore openLocalStore(MeterRegistry meters) {
+        return new LocalKeyValueStore(
+                local, new DiskReserve(options.dataDirectory()), Clock.systemUTC(), meters);
     }
 
     /**

@@ -1,0 +1,93 @@
+package dev.kaptan.standalone.pki;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.service.Sha256;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.util.List;
+
+/**
+ * Distributes the encryption configuration to the control plane nodes through the store (ADR 97).
+ * The stored copy is encrypted with a key that is derived from the CA's, so a backup does not
+ * reveal it. Store calls throw {@link dev.kaptan.api.engine.storage.StoreException}.
+ *
+ * @param storeToken identifies the store; a restore changes it, so that a copy in a backup never
+ *     replaces newer keys
+ */
+public record SharedEncryptionKeys(
+        KeyValueStore store, String storeToken, DataDirectoryLayout layout) {
+
+    /** Returns the revision of the published configuration, or 0 if there is none. */
+    public long revision() {
+        var entry = store.get(key("config"));
+        return entry == null ? 0 : entry.modRevision();
+    }
+
+    /**
+     * Replaces the published configuration and returns its new revision.
+     *
+     * @throws IllegalArgumentException if its revision is no longer {@code expected}
+     */
+    public long publish(String config, long expected) throws IOException {
+        var sealed = ControlPlaneKeys.encrypt(config, wrappingKey(), new SecureRandom());
+        if (store.put(key("config"), sealed.getBytes(US_ASCII), expected)
+                instanceof WriteOutcome.Done(long revision)) {
+            return revision;
+        }
+        throw new IllegalArgumentException(
+                "another kaptan secrets command is changing the keys: wait for it and try again");
+    }
+
+    /** Returns the revision that the node of a store member has saved, or 0 if none. */
+    public long revisionOf(long member) {
+        var entry = store.get(key(member));
+        return entry == null ? 0 : Long.parseLong(new String(entry.value(), US_ASCII));
+    }
+
+    /**
+     * Saves the published configuration on this node and acknowledges it. Each revision is saved
+     * only once, so that later edits of the file are kept.
+     *
+     * @param member the ID of this node's store member
+     */
+    public void receive(long member) throws IOException {
+        var published = store.get(key("config"));
+        if (published == null || published.modRevision() == revisionOf(member)) {
+            return;
+        }
+        var config = unseal(published.value());
+        new EncryptionKeyFile(layout.encryptionConfig()).change(_ -> config, List.of());
+        var earlier = store.get(key(member));
+        store.put(
+                key(member),
+                Long.toString(published.modRevision()).getBytes(US_ASCII),
+                earlier == null ? 0 : earlier.modRevision());
+    }
+
+    private String unseal(byte[] sealed) throws IOException {
+        try {
+            return ControlPlaneKeys.decrypt(new String(sealed, US_ASCII), wrappingKey());
+        } catch (IllegalArgumentException e) {
+            throw new IOException("they were published by a node with another pki/ca.key", e);
+        }
+    }
+
+    private String wrappingKey() throws IOException {
+        return Sha256.hex(
+                "kaptan encryption keys\n" + Files.readString(layout.pki().resolve("ca.key")));
+    }
+
+    private String key(long member) {
+        return key("received/" + Long.toHexString(member));
+    }
+
+    private String key(String name) {
+        return "/kaptan/encryption/" + storeToken + "/" + name;
+    }
+}

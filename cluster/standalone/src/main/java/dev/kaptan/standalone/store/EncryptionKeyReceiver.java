@@ -1,0 +1,51 @@
+package dev.kaptan.standalone.store;
+
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.standalone.pki.SharedEncryptionKeys;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.time.Duration;
+
+/** Saves the encryption keys that another control plane node has rotated, until it is closed. */
+final class EncryptionKeyReceiver implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeyReceiver.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final Thread thread;
+
+    EncryptionKeyReceiver(SharedEncryptionKeys keys, long member) {
+        thread = Thread.ofVirtual().name("encryption-keys").start(() -> poll(keys, member));
+    }
+
+    private static void poll(SharedEncryptionKeys keys, long member) {
+        var logged = "";
+        try {
+            while (true) {
+                Thread.sleep(INTERVAL);
+                try {
+                    keys.receive(member);
+                    logged = "";
+                } catch (StoreException e) {
+                    LOG.debug("Failed to check for new encryption keys: {}", e.getMessage());
+                } catch (IOException | RuntimeException e) {
+                    if (!logged.equals(e.toString())) {
+                        LOG.error("Failed to save the rotated encryption keys", e);
+                        logged = e.toString();
+                    }
+                }
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        thread.interrupt();
+        thread.join();
+    }
+}
