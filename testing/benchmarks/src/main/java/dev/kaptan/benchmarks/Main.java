@@ -13,6 +13,7 @@ import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
 import dev.kaptan.benchmarks.servers.ExplorationBenchmark;
+import dev.kaptan.benchmarks.servers.FailoverBenchmark;
 import dev.kaptan.benchmarks.servers.FirstPodBenchmark;
 import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
@@ -40,6 +41,7 @@ import picocli.CommandLine.ScopeType;
             LifecycleBenchmark.class,
             ScaleBenchmark.class,
             FirstPodBenchmark.class,
+            FailoverBenchmark.class,
             StatusBenchmark.class,
             NodeContainerBenchmark.class,
             ComposeMemoryBenchmark.class,

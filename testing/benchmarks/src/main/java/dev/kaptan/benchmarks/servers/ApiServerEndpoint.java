@@ -9,15 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 
 import javax.net.ssl.SSLContext;
 
-/** An API server's loopback port and the credentials of a client: a certificate or a token. */
-record ApiServerEndpoint(int port, SSLContext tls, @Nullable String token) {
+/** An API server's address and the credentials of a client: a certificate or a token. */
+record ApiServerEndpoint(String host, int port, SSLContext tls, @Nullable String token) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -40,14 +39,18 @@ record ApiServerEndpoint(int port, SSLContext tls, @Nullable String token) {
                     token == null ? SSLUtils.keyManagers(config) : null,
                     SSLUtils.trustManagers(config),
                     null);
-            return new ApiServerEndpoint(port, tls, token);
+            return new ApiServerEndpoint("127.0.0.1", port, tls, token);
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificates of " + kubeconfig + " cannot be used", e);
         }
     }
 
+    ApiServerEndpoint at(String otherHost) {
+        return new ApiServerEndpoint(otherHost, port, tls, token);
+    }
+
     RawHttpConnection connect() throws IOException {
-        var socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+        var socket = tls.getSocketFactory().createSocket(host, port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) TIMEOUT.toMillis());
         return new RawHttpConnection(socket, token);

@@ -53,26 +53,30 @@ final class UpstreamServer implements ServerUnderTest {
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer);
-        Path pki = certificates.resolve("pki");
-        launch(
-                apiServer,
-                "--etcd-servers=" + store,
-                "--bind-address=127.0.0.1",
-                "--advertise-address=127.0.0.1",
-                "--endpoint-reconciler-type=none",
-                "--secure-port=" + port,
-                "--tls-cert-file=" + pki.resolve("apiserver.crt"),
-                "--tls-private-key-file=" + pki.resolve("apiserver.key"),
-                "--client-ca-file=" + pki.resolve("ca.crt"),
-                "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
-                "--service-account-key-file=" + pki.resolve("sa.pub"),
-                "--service-account-signing-key-file=" + pki.resolve("sa.key"),
-                "--service-cluster-ip-range=10.96.0.0/16",
-                "--authorization-mode=Node,RBAC");
+        launch(apiServer, apiServerOptions(certificates, store, "127.0.0.1", port));
         var endpoint = ApiServerEndpoint.of(port, certificates.resolve("kubeconfig"));
         endpoint.await("/readyz");
         endpoint.await("/api/v1/namespaces/default");
         return endpoint;
+    }
+
+    static String[] apiServerOptions(Path certificates, String store, String address, int port) {
+        Path pki = certificates.resolve("pki");
+        return new String[] {
+            "--etcd-servers=" + store,
+            "--bind-address=" + address,
+            "--advertise-address=" + address,
+            "--endpoint-reconciler-type=none",
+            "--secure-port=" + port,
+            "--tls-cert-file=" + pki.resolve("apiserver.crt"),
+            "--tls-private-key-file=" + pki.resolve("apiserver.key"),
+            "--client-ca-file=" + pki.resolve("ca.crt"),
+            "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
+            "--service-account-key-file=" + pki.resolve("sa.pub"),
+            "--service-account-signing-key-file=" + pki.resolve("sa.key"),
+            "--service-cluster-ip-range=10.96.0.0/16",
+            "--authorization-mode=Node,RBAC"
+        };
     }
 
     Path directory() {
