@@ -56,7 +56,8 @@ COPY --from=distribution /kaptan/lib /opt/kaptan/lib
 COPY --from=distribution /kaptan/postgresql /opt/kaptan/postgresql
 COPY --from=distribution /kaptan/image/service-jvm.options /kaptan/image/service-training /opt/kaptan/image/
 ARG TRAINING_SECONDS=600
-RUN sh /opt/kaptan/image/service-training "$TRAINING_SECONDS"
+ARG STORE_CACHE=true
+RUN sh /opt/kaptan/image/service-training "$TRAINING_SECONDS" "$STORE_CACHE"
 COPY --from=distribution /kaptan/image /opt/kaptan/image
 ENTRYPOINT ["/opt/kaptan/image/service-entrypoint"]
 CMD ["dev.kaptan.cli.Main", "--help"]

@@ -10,6 +10,7 @@ name: kaptan
 x-kaptan: &kaptan
   image: kaptan-compose:latest
   pull_policy: never
+  entrypoint: [/opt/kaptan/image/service-entrypoint, "@/opt/kaptan/image/compose/jvm.options"]
   restart: unless-stopped
 
 x-after-pki: &after-pki
@@ -25,6 +26,7 @@ services:
         BUILD_IMAGE: ${KAPTAN_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
         RUNTIME_IMAGE: ${KAPTAN_RUNTIME_IMAGE:-node-base}
         TRAINING_SECONDS: ${KAPTAN_TRAINING_SECONDS:-600}
+        STORE_CACHE: "false"
     restart: "no"
     command:
       - dev.kaptan.cli.Main
@@ -95,6 +97,7 @@ services:
     entrypoint: [tini, --, /opt/kaptan/image/node-entrypoint]
     command:
       - /opt/kaptan/image/service-entrypoint
+      - "@/opt/kaptan/image/compose/jvm.options"
       - dev.kaptan.cli.Main
       - run-agent
       - --publisher-kubeconfig=/admin/kubeconfig
