@@ -65,3 +65,33 @@ topologySpreadConstraints:
       app.kubernetes.io/instance: {{ .root.Release.Name }}
       app.kubernetes.io/component: {{ .component }}
 {{- end }}
+
+{{/* Continues a list of a container or a Pod with a service's extra values. */}}
+{{- define "kaptan.extra" -}}
+{{- with . }}{{ toYaml . }}{{ end }}
+{{- end }}
+
+{{/* The address at an offset in the Service CIDR. */}}
+{{- define "kaptan.serviceIp" -}}
+{{- $octets := .root.Values.serviceCidr | splitList "/" | first | splitList "." }}
+{{- append (initial $octets) .offset | join "." }}
+{{- end }}
+
+{{/* The sibling of the Service CIDR, in which nodes expect the addresses of LoadBalancer Services. */}}
+{{- define "kaptan.loadBalancerCidr" -}}
+{{- $parts := regexSplit "[./]" .Values.serviceCidr -1 }}
+{{- $network := add (mul (atoi (index $parts 0)) 65536) (mul (atoi (index $parts 1)) 256) (atoi (index $parts 2)) }}
+{{- $size := 1 }}
+{{- range until (int (sub 24 (atoi (last $parts)))) }}{{ $size = mul $size 2 }}{{ end }}
+{{- if or (mod $network $size) (ne (index $parts 3) "0") }}
+{{- fail (printf "serviceCidr %s does not start at the first address of its range" .Values.serviceCidr) }}
+{{- end }}
+{{- $sibling := ternary (add $network $size) (sub $network $size) (eq (mod (div $network $size) 2) 0) }}
+{{- printf "%d.%d.%d.0/%s" (div $sibling 65536) (mod (div $sibling 256) 256) (mod $sibling 256) (last $parts) }}
+{{- end }}
+
+{{/* Only /healthz is served, unless Prometheus scrapes the port. */}}
+{{- define "kaptan.management" -}}
+- --server.address=0.0.0.0
+- --management.endpoints.web.exposure.include=health{{ if .Values.serviceMonitor.enabled }},prometheus{{ end }}
+{{- end }}

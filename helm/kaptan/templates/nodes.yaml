@@ -36,9 +36,11 @@ spec:
         - --kaptan.agent.tls.certificate=/keys/kubelet-node-{{ $i }}.crt
         - --kaptan.agent.tls.key=/keys/kubelet-node-{{ $i }}.key
         - --kaptan.agent.tls.client-ca=/keys/ca.crt
+        {{- include "kaptan.extra" $.Values.simulatedNodes.extraArgs | nindent 8 }}
         env:
         - {name: KAPTAN_LOGGING_FORMAT, value: {{ $.Values.loggingFormat }}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+        {{- include "kaptan.extra" $.Values.simulatedNodes.extraEnv | nindent 8 }}
         ports:
         - {name: https, containerPort: 10250}
         startupProbe: {tcpSocket: {port: https}, periodSeconds: 2, failureThreshold: 300}
@@ -48,8 +50,10 @@ spec:
         - {name: keys, mountPath: /keys, readOnly: true}
         - {name: data, mountPath: /data}
         - {name: tmp, mountPath: /tmp}
+        {{- include "kaptan.extra" $.Values.simulatedNodes.extraVolumeMounts | nindent 8 }}
       volumes:
       - {name: keys, secret: {secretName: {{ $.Release.Name }}-node-{{ $i }}-keys, defaultMode: 0440}}
       - {name: data, emptyDir: {}}
       - {name: tmp, emptyDir: {}}
+      {{- include "kaptan.extra" $.Values.simulatedNodes.extraVolumes | nindent 6 }}
 {{- end }}

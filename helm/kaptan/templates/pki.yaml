@@ -18,7 +18,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames:
-  {{- range list "pki" "state-keys" "gateway-keys" "scheduler-keys" "controller-keys" "admin-keys" "network-keys" "monitoring-keys" }}
+  {{- range list "pki" "state-keys" "gateway-keys" "scheduler-keys" "controller-keys" "admin-keys" "network-keys" "monitoring-keys" "signer-keys" }}
   - {{ $.Release.Name }}-{{ . }}
   {{- end }}
   {{- range $i := until (int .Values.simulatedNodes.count) }}
@@ -70,7 +70,11 @@ spec:
         - --internal-server=https://{{ .Release.Name }}-gateway:6443
         - --host={{ include "kaptan.members" . }}
         - --host={{ .Release.Name }}-gateway,{{ .Release.Name }}-gateway.{{ .Release.Namespace }}.svc,localhost,127.0.0.1
-        {{- with .Values.hosts }}
+        - --service-address={{ include "kaptan.serviceIp" (dict "root" . "offset" 1) }}
+        {{- if .Values.join.address }}
+        - --signer
+        {{- end }}
+        {{- with concat .Values.hosts (list .Values.join.address .Values.ingress.host .Values.tlsRoute.host) | compact | uniq }}
         - --host={{ join "," . }}
         {{- end }}
         {{- range $i := until (int .Values.simulatedNodes.count) }}

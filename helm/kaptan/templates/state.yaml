@@ -1,3 +1,5 @@
+{{- if not .Values.externalEtcd.endpoints }}
+{{- $database := .Values.state.postgresql }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -47,13 +49,15 @@ spec:
         - --kaptan.state.data-dir=/var/lib/kaptan
         - --kaptan.state.listen=0.0.0.0:2379
         - --kaptan.state.advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}-state.{{ .Release.Namespace }}.svc:2379
-        {{- /* Only /healthz is served without a certificate. */}}
-        - --server.address=0.0.0.0
-        - --management.endpoints.web.exposure.include=health
+        {{- include "kaptan.management" . | nindent 8 }}
         - --kaptan.state.tls.certificate=/keys/etcd-server.crt
         - --kaptan.state.tls.key=/keys/etcd-server.key
         - --kaptan.state.tls.client-ca=/keys/etcd-ca.crt
-        {{- if gt (int .Values.state.replicas) 1 }}
+        {{- if $database.url }}
+        - --kaptan.state.engine=postgresql
+        - {{ printf "--kaptan.state.postgresql.url=%s" $database.url | quote }}
+        - {{ printf "--kaptan.state.postgresql.username=%s" $database.username | quote }}
+        {{- else if gt (int .Values.state.replicas) 1 }}
         - --kaptan.state.peer-listen=0.0.0.0:2380
         - --kaptan.state.peer-tls.certificate=/keys/etcd-peer.crt
         - --kaptan.state.peer-tls.key=/keys/etcd-peer.key
@@ -64,9 +68,14 @@ spec:
         {{- end }}
         - --kaptan.state.initial-cluster={{ join "," $members }}
         {{- end }}
+        {{- include "kaptan.extra" .Values.state.extraArgs | nindent 8 }}
         env:
         - {name: KAPTAN_LOGGING_FORMAT, value: {{ .Values.loggingFormat }}}
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+        {{- if $database.url }}
+        - {name: KAPTAN_STATE_POSTGRESQL_PASSWORD, valueFrom: {secretKeyRef: {name: {{ quote $database.secretName }}, key: password}}}
+        {{- end }}
+        {{- include "kaptan.extra" .Values.state.extraEnv | nindent 8 }}
         ports:
         - {name: client, containerPort: 2379}
         - {name: peer, containerPort: 2380}
@@ -80,9 +89,14 @@ spec:
         - {name: data, mountPath: /var/lib/kaptan}
         - {name: keys, mountPath: /keys, readOnly: true}
         - {name: tmp, mountPath: /tmp}
+        {{- include "kaptan.extra" .Values.state.extraVolumeMounts | nindent 8 }}
       volumes:
       - {name: keys, secret: {secretName: {{ .Release.Name }}-state-keys, defaultMode: 0440}}
       - {name: tmp, emptyDir: {}}
+      {{- include "kaptan.extra" .Values.state.extraVolumes | nindent 6 }}
+  {{- if $database.url }}
+      - {name: data, emptyDir: {}}
+  {{- else }}
   volumeClaimTemplates:
   - metadata:
       name: data
@@ -94,6 +108,7 @@ spec:
       resources:
         requests:
           storage: {{ .Values.state.storage }}
+  {{- end }}
 {{- if gt (int .Values.state.replicas) 1 }}
 ---
 apiVersion: policy/v1
@@ -107,4 +122,5 @@ spec:
     matchLabels:
       {{- include "kaptan.selector" . | nindent 6 }}
       app.kubernetes.io/component: state
+{{- end }}
 {{- end }}

@@ -247,7 +247,8 @@ public record GatewayProperties(
      * Upstream's {@code --audit-*} flags. If absent, auditing is disabled.
      *
      * @param policyFile the audit policy
-     * @param logPath the log file; if absent, events go only to the webhook
+     * @param logPath the log file, or {@code -} for standard output; if absent, events go only to
+     *     the webhook
      * @param logMaxsize the maximum size of one file in megabytes
      * @param logMaxbackup the number of rotated files to keep; 0 keeps all
      */

@@ -69,6 +69,11 @@ public final class PkiCommand implements Callable<Integer> {
                             + " prefix: NAME-pki, and NAME-SERVICE-keys for each service")
     @Nullable String secrets;
 
+    @Option(
+            names = "--signer",
+            description = "Also write the keys of a controller that signs certificates of nodes")
+    boolean signer;
+
     @Override
     public Integer call() throws IOException {
         var agents =
@@ -99,7 +104,7 @@ public final class PkiCommand implements Callable<Integer> {
         var pki = new ClusterPki(out, Clock.systemUTC());
         pki.ensure(subjects);
         if (keys != null) {
-            new ComponentKeyDistributor(pki).distribute(keys, nodes);
+            new ComponentKeyDistributor(pki).distribute(keys, nodes, signer);
         }
     }
 }

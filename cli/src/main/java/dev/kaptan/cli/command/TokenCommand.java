@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.api.ApiClientFactory;
@@ -17,6 +18,7 @@ import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.ControlPlaneKeys;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 
+import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
@@ -26,11 +28,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 
 /** Creates bootstrap tokens with which other hosts join a running cluster. */
 @Command(
@@ -61,11 +65,30 @@ public final class TokenCommand {
             @Option(
                             names = "--control-plane",
                             description = "Print a command that joins a control plane node")
-                    boolean controlPlane)
+                    boolean controlPlane,
+            @Option(
+                            names = "--kubeconfig",
+                            paramLabel = "FILE",
+                            description = "Admin kubeconfig of a cluster that the Helm chart runs")
+                    @Nullable Path chartKubeconfig,
+            @Option(
+                            names = "--pod-cidr",
+                            paramLabel = "CIDR",
+                            description = "The podCidr of that chart")
+                    @Nullable String podCidr)
             throws IOException, InterruptedException {
         var ttl = ttlFlag == null ? defaultTtl(controlPlane) : GoDuration.parseNonNegative(ttlFlag);
         if (ttl.isZero()) {
             throw new IllegalArgumentException("--ttl must be greater than zero, such as 24h");
+        }
+        if (chartKubeconfig != null || podCidr != null) {
+            if (chartKubeconfig == null || podCidr == null || controlPlane) {
+                throw new IllegalArgumentException(
+                        "--kubeconfig and --pod-cidr require each other, and exclude"
+                                + " --control-plane");
+            }
+            System.out.println(joinChart(chartKubeconfig, Ipv4Cidr.parseSubnet(podCidr), ttl));
+            return 0;
         }
         var cluster = selector.cluster();
         boolean wasOpen = cluster.hasSharedControlPlane();
@@ -150,6 +173,31 @@ public final class TokenCommand {
         }
         var port = plane.port() == ClusterOptions.DEFAULT_PORT ? "" : " --port " + plane.port();
         return " --control-plane --certificate-key " + key + port;
+    }
+
+    /** Returns the command that joins a cluster which has no data directory on this host. */
+    private static String joinChart(Path kubeconfig, Ipv4Cidr pods, Duration ttl)
+            throws InterruptedException {
+        try (var client = ApiClientFactory.client(kubeconfig)) {
+            var server = advertisedEndpoint(client);
+            var encoded = client.getConfiguration().getCaCertData();
+            if (encoded == null) {
+                throw new IllegalArgumentException(
+                        kubeconfig + " has no certificate-authority-data");
+            }
+            var ca = new String(Base64.getDecoder().decode(encoded), StandardCharsets.US_ASCII);
+            var services = client.resources(ServiceCIDR.class).withName("kubernetes").require();
+            var objects = new BootstrapResourceCreator(client);
+            objects.enableJoin(
+                    "https://" + server,
+                    ca,
+                    pods.toString(),
+                    services.getSpec().getCidrs().getFirst());
+            var token = objects.create(ttl, Instant.now(), new SecureRandom());
+            awaitSignature(client, token);
+            return "kaptan join %s --token %s --discovery-token-ca-cert-hash %s"
+                    .formatted(server, token.text(), CaCertHash.of(ca).text());
+        }
     }
 
     private static ServiceNetwork services(Path dataDirectory) throws IOException {

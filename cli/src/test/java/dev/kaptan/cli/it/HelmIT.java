@@ -2,10 +2,12 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.cluster.FreePorts;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.FreePort;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -15,16 +17,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
-/**
- * Installs the Helm chart as users do: a cluster inside a Kaptan cluster, with the chart's default
- * replica counts, in a namespace that enforces the {@code restricted} level.
- */
+/** Installs the Helm chart as users do, on Kaptan and on Kubernetes. */
 @Tag("robustness")
 @NeedsEngine
 @EnabledIf(
@@ -32,146 +26,164 @@ import java.util.Set;
         disabledReason = "needs helm 3 or newer; tools/install-test-tools installs it")
 class HelmIT {
 
-    private static final Duration LONG = Duration.ofMinutes(30);
+    private static final Duration LONG = Duration.ofMinutes(15);
+    private static final String NEXT_IMAGE = "kaptan:next";
 
-    private static final String IMAGE = "kaptan:helm-it";
-    private static final String NEXT_IMAGE = "kaptan:helm-it-next";
-
-    private static final String NAMESPACE =
-            """
-            apiVersion: v1
-            kind: Namespace
-            metadata:
-              name: inside
-              labels: {pod-security.kubernetes.io/enforce: restricted}
-            """;
+    /** The node's address in {@code testing/upstream/run}. */
+    private static final String NODE = "203.0.113.1";
 
     @TempDir Path directory;
 
+    @BeforeAll
+    static void buildImages() {
+        HelmRelease.buildImage("600");
+        LaunchedCluster.docker("tag", HelmRelease.IMAGE, NEXT_IMAGE);
+    }
+
+    @AfterAll
+    static void removeImages() {
+        LaunchedCluster.docker("rmi", "-f", HelmRelease.IMAGE, NEXT_IMAGE);
+    }
+
     @Test
-    void anUpgradeReplacesEverythingAndLosesNoWrite() throws Exception {
-        run("docker", Map.of(), "build", "--build-arg", "SOURCE=prebuilt", "-t", IMAGE, ".")
-                .orThrow();
-        LaunchedCluster.docker("tag", IMAGE, NEXT_IMAGE);
+    void onKaptanAnUpgradeOfTheDefaultReplicasLosesNoWrite() throws Exception {
         try (var outer = LaunchedCluster.up(1)) {
-            outer.apply(NAMESPACE).orThrow();
-            int port = FreePorts.find(1).api();
-            helm(
-                    outer,
-                    "install",
-                    "inner",
-                    "helm/kaptan",
-                    "--set=image.tag=helm-it",
-                    "--set=server=https://127.0.0.1:" + port,
-                    "--wait",
-                    "--timeout=25m");
-            helm(outer, "test", "inner");
-            var kubeconfig = kubeconfig(outer);
-            runsADeployment(outer, kubeconfig, port);
-            losesNoWriteWhileItIsUpgraded(outer, kubeconfig);
-        } finally {
-            LaunchedCluster.docker("rmi", "-f", IMAGE, NEXT_IMAGE);
+            var release = new HelmRelease(outer.kubeconfig(), "inner");
+            int port = FreePort.any();
+            release.deploy("install", "--set=server=https://127.0.0.1:" + port);
+            var inner = release.inner(directory, release.serviceUrl());
+            inner.runsADeployment("web");
+            connectsAsTheNotesDescribe(outer, inner.kubeconfig(), port);
+
+            release.upgradeLosesNoWrite(inner, NEXT_IMAGE);
         }
     }
 
-    static void losesNoWriteWhileItIsUpgraded(LaunchedCluster outer, Path kubeconfig)
-            throws InterruptedException {
-        var address =
-                outer.get(
-                        "get",
-                        "service",
-                        "inner-gateway",
-                        "--namespace=inside",
-                        "-o",
-                        "jsonpath={.spec.clusterIP}");
-        try (var writer = ContinuousWriter.start(kubeconfig, "https://" + address + ":6443")) {
-            writer.awaitMore();
-            helm(
-                    outer,
-                    "upgrade",
-                    "inner",
-                    "helm/kaptan",
-                    "--reuse-values",
-                    "--set=image.tag=helm-it-next",
-                    "--wait",
-                    "--timeout=25m");
-            TestCluster.eventually(
-                    "all run the next image",
-                    Duration.ofMinutes(5),
-                    () -> images(outer),
-                    images -> Set.copyOf(images).equals(Set.of(NEXT_IMAGE)));
-            writer.awaitMore();
-            writer.stop();
-            System.out.println(writer.report());
-            assertThat(writer.lost()).as("acknowledged and not there").isEmpty();
-        }
-        helm(outer, "test", "inner");
-    }
-
-    private Path kubeconfig(LaunchedCluster outer) throws IOException {
-        var encoded =
-                outer.get(
-                        "get",
-                        "secret",
-                        "inner-admin-keys",
-                        "--namespace=inside",
-                        "-o",
-                        "jsonpath={.data.kubeconfig}");
-        return Files.write(directory.resolve("kubeconfig"), Base64.getDecoder().decode(encoded));
-    }
-
-    /** Connects as the chart's notes describe. */
-    private static void runsADeployment(LaunchedCluster outer, Path kubeconfig, int port) {
+    private static void connectsAsTheNotesDescribe(
+            LaunchedCluster outer, Path kubeconfig, int port) {
         try (var forward =
                 outer.kubectlInBackground(
                         "port-forward",
                         "--namespace=inside",
                         "service/inner-gateway",
                         port + ":6443")) {
-            TestCluster.eventually(
-                    "the inner cluster answers",
-                    Duration.ofMinutes(2),
-                    () -> inner(kubeconfig, "get", "nodes").exitCode() == 0);
-            inner(kubeconfig, "create", "deployment", "web", "--image=web", "--replicas=3")
-                    .orThrow();
-            inner(kubeconfig, "rollout", "status", "deployment/web", "--timeout=300s").orThrow();
-            assertThat(inner(kubeconfig, "get", "deployment", "web").orThrow()).contains("3/3");
-            assertThat(forward.output()).contains("Forwarding from");
+            forward.awaitOutput("Forwarding from", LONG);
+            assertThat(run("kubectl", "--kubeconfig=" + kubeconfig, "get", "nodes"))
+                    .contains("node-0");
         }
     }
 
-    private static List<String> images(LaunchedCluster outer) {
-        var services = "app.kubernetes.io/component in (state,gateway,scheduler,controller)";
-        var images =
-                outer.get(
-                        "get",
-                        "pods",
-                        "--namespace=inside",
-                        "-l",
-                        services,
-                        "--field-selector=status.phase=Running",
-                        "-o",
-                        "jsonpath={.items[*].spec.containers[0].image}");
-        return List.of(images.split(" "));
+    @Test
+    void onKubernetesAHostJoinsAndAnUpgradeOfTheDefaultReplicasLosesNoWrite() throws Exception {
+        var upstream = directory.resolve("upstream");
+        try (var worker = new SimulatedHost("worker", "198.51.100.2", directory.resolve("w"))) {
+            run(
+                    "testing/upstream/run",
+                    "start",
+                    upstream.toString(),
+                    HelmRelease.IMAGE,
+                    NEXT_IMAGE);
+            var release = new HelmRelease(upstream.resolve("super-admin.conf"), "inner");
+            var server = "https://" + NODE + ":6443";
+            var notes =
+                    release.deploy(
+                            "install",
+                            "--set=simulatedNodes.count=0,join.address=%1$s,gateway.service.externalIPs={%1$s}"
+                                    .formatted(NODE),
+                            "--set=server=" + server);
+            var inner = release.inner(directory, server);
+
+            connect(worker, Files.readString(upstream.resolve("pid")).strip());
+            join(worker, notes, inner);
+            inner.runsADeployment("web");
+            inner.kubectl("expose", "deployment/web", "--port=80");
+            var service = inner.kubectl("get", "service/web", "-o", "jsonpath={.spec.clusterIP}");
+            TestCluster.eventually(
+                    "the Service responds",
+                    LONG,
+                    () -> worker.httpGet(service).contains("Hello from web-"));
+            assertThat(inner.kubectl("logs", "--selector=app=web")).contains("GET /");
+
+            release.upgradeLosesNoWrite(inner, NEXT_IMAGE);
+            inner.runsADeployment("after");
+        } finally {
+            run("testing/upstream/run", "stop", upstream.toString());
+        }
     }
 
-    private static ExternalCommand.Result inner(Path kubeconfig, String... args) {
-        return run("kubectl", Map.of("KUBECONFIG", kubeconfig.toString()), args);
+    private static void connect(SimulatedHost worker, String node) {
+        worker.shell(
+                """
+                ip link add lan type veth peer name worker netns %1$s
+                nsenter --net --target %1$s sh -ec 'ip address add 198.51.100.254/24 dev worker; ip link set worker up'
+                ip address add %2$s/24 dev lan
+                """
+                        .formatted(node, worker.address()));
+        worker.reconnect();
     }
 
-    private static void helm(LaunchedCluster cluster, String... args) {
-        var settings =
-                Map.of("KUBECONFIG", cluster.kubeconfig().toString(), "HELM_NAMESPACE", "inside");
-        run(ExternalTools.helm(), settings, args).orThrow();
+    /** Runs the command of the chart's notes, and then the one that it prints. */
+    private static void join(SimulatedHost worker, String notes, HelmRelease.Inner inner) {
+        var create =
+                notes.lines().filter(line -> line.contains("token create")).findAny().orElseThrow();
+        var printed =
+                worker.shell(
+                        "./"
+                                + create.strip()
+                                        .replace(
+                                                "~/kaptan.kubeconfig",
+                                                inner.kubeconfig().toString()));
+        var arguments = printed.strip().replace("kaptan join ", "") + " --engine=embedded";
+        worker.kaptan("join", arguments.split(" "));
     }
 
-    private static ExternalCommand.Result run(
-            String tool, Map<String, String> settings, String... args) {
-        var all = new ArrayList<>(List.of(tool));
-        all.addAll(List.of(args));
-        return ExternalCommand.of(all.toArray(String[]::new))
-                .in(LaunchedCluster.ROOT)
-                .with(settings)
-                .run(LONG);
+    @Test
+    void theStoreCanBePostgresqlOrAnExternalEtcd() throws IOException {
+        try (var outer = LaunchedCluster.up(1)) {
+            var release = new HelmRelease(outer.kubeconfig(), "inner");
+            outer.get(
+                    "run",
+                    "database",
+                    "--image=postgres:16",
+                    "--port=5432",
+                    "--expose",
+                    "--env=POSTGRES_USER=kaptan",
+                    "--env=POSTGRES_PASSWORD=p");
+            release.kubectl("create", "secret", "generic", "database", "--from-literal=password=p");
+            release.deploy(
+                    "install",
+                    HelmRelease.ONE_REPLICA,
+                    "--set=simulatedNodes.count=0,state.postgresql.secretName=database",
+                    "--set=state.postgresql.url=jdbc:postgresql://database.default:5432/kaptan");
+            release.inner(directory, release.serviceUrl()).kubectl("create", "configmap", "kept");
+            assertThat(release.kubectl("get", "persistentvolumeclaims", "-o", "name")).isEmpty();
+            release.kubectl("delete", "pod/inner-state-0");
+
+            // To another release, this store is an etcd that requires a client certificate.
+            release.kubectl(
+                    "create",
+                    "secret",
+                    "generic",
+                    "etcd",
+                    "--from-literal=ca.crt=" + release.key("gateway", "etcd-ca.crt"),
+                    "--from-literal=tls.crt=" + release.key("gateway", "apiserver-etcd-client.crt"),
+                    "--from-literal=tls.key="
+                            + release.key("gateway", "apiserver-etcd-client.key"));
+            var second = new HelmRelease(outer.kubeconfig(), "second");
+            second.deploy(
+                    "install",
+                    HelmRelease.ONE_REPLICA,
+                    "--set=simulatedNodes.count=0,externalEtcd.secretName=etcd",
+                    "--set=externalEtcd.endpoints={https://inner-state-0.inner-state.inside.svc:2379}");
+
+            assertThat(second.kubectl("get", "statefulsets", "-o", "name"))
+                    .doesNotContain("second");
+            assertThat(second.inner(directory, second.serviceUrl()).kubectl("get", "configmaps"))
+                    .contains("kept");
+        }
+    }
+
+    private static String run(String... command) {
+        return ExternalCommand.of(command).in(LaunchedCluster.ROOT).run(LONG).orThrow();
     }
 }

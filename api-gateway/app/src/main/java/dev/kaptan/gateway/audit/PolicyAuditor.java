@@ -48,7 +48,10 @@ public final class PolicyAuditor implements Auditor, AutoCloseable {
         var backends = new ArrayList<AuditBackend>();
         var log = settings.log();
         if (log != null) {
-            backends.add(AuditLogBackend.open(log, clock, metrics));
+            backends.add(
+                    log.file().toString().equals("-")
+                            ? new StandardOutputBackend()
+                            : AuditLogBackend.open(log, clock, metrics));
         }
         var webhook = settings.webhook();
         if (webhook != null) {

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Copies the certificates and keys that each service needs into a directory of its own. CA keys are
- * not copied. Paths are flattened, so {@code etcd/server.crt} becomes {@code etcd-server.crt}.
+ * Copies the certificates and keys that each service needs into a directory of its own. Only a
+ * signer gets a CA key. Paths are flattened, so {@code etcd/server.crt} becomes {@code
+ * etcd-server.crt}.
  */
 public final class ComponentKeyDistributor {
 
@@ -54,11 +55,14 @@ public final class ComponentKeyDistributor {
      * Writes the subdirectories {@code state}, {@code gateway}, {@code scheduler}, {@code
      * controller}, {@code admin} and {@code monitoring}. If there are nodes, also writes {@code
      * network} and one subdirectory per node.
+     *
+     * @param signer whether to write {@code signer}: the controller's files and the cluster CA's
+     *     key
      */
-    public void distribute(Path directory, List<String> nodes) throws IOException {
+    public void distribute(Path directory, List<String> nodes, boolean signer) throws IOException {
         createMonitoringToken();
         var copies = new LinkedHashMap<Path, String>();
-        for (var service : files(nodes).entrySet()) {
+        for (var service : files(nodes, signer).entrySet()) {
             for (var file : service.getValue()) {
                 var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
                 copies.put(
@@ -83,12 +87,15 @@ public final class ComponentKeyDistributor {
     }
 
     /** Returns the files that each service needs, as paths relative to {@code pki}. */
-    private static Map<String, List<String>> files(List<String> nodes) {
+    private static Map<String, List<String>> files(List<String> nodes, boolean signer) {
         var files = new LinkedHashMap<String, List<String>>();
         files.put("state", STATE);
         files.put("gateway", GATEWAY);
         files.put("scheduler", List.of("../scheduler.conf"));
         files.put("controller", List.of("../controller-manager.conf", "ca.crt"));
+        if (signer) {
+            files.put("signer", List.of("../controller-manager.conf", "ca.crt", "ca.key"));
+        }
         files.put("admin", List.of("../kubeconfig"));
         files.put("monitoring", List.of("monitoring.token", "ca.crt"));
         if (!nodes.isEmpty()) {
