@@ -133,8 +133,7 @@ class HelmIT {
                                         .replace(
                                                 "~/kaptan.kubeconfig",
                                                 inner.kubeconfig().toString()));
-        var arguments = printed.strip().replace("kaptan join ", "") + " --engine=embedded";
-        worker.kaptan("join", arguments.split(" "));
+        worker.tryJoin(printed, NODE, "--engine=embedded", "--no-autostart").orThrow();
     }
 
     @Test
