@@ -13,6 +13,10 @@ kaptan:
       certificate: /keys/kubelet-node-1.crt
       key: /keys/kubelet-node-1.key
       client-ca: /keys/ca.crt
+    # As in a standalone cluster. The kubelet's percentages would stop all Pods on a large disk that is 85% full.
+    node-pressure:
+      eviction-hard: memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi
+      image-gc-high-threshold-percent: 100
     service-proxy:
       enabled: true
       # The gateway and the containers that publish ports are outside the node.
