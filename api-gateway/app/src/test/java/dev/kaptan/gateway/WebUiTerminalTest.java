@@ -2,6 +2,8 @@ package dev.kaptan.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.HeadlessBrowser;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -3,6 +3,7 @@ package dev.kaptan.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.HeadlessBrowser;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

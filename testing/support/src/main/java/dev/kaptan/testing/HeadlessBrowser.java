@@ -1,12 +1,7 @@
-package dev.kaptan.gateway;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.testing.FreePort;
-import dev.kaptan.testing.Polling;
+package dev.kaptan.testing;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
@@ -26,8 +21,9 @@ import java.util.concurrent.TimeUnit;
  * A headless Chromium, driven by chromedriver over <a
  * href="https://www.w3.org/TR/webdriver2/">WebDriver</a>, which is plain JSON over HTTP.
  */
-final class HeadlessBrowser implements AutoCloseable {
+public final class HeadlessBrowser implements AutoCloseable {
 
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -37,7 +33,7 @@ final class HeadlessBrowser implements AutoCloseable {
     private final String session;
     private final List<String> log = new ArrayList<>();
 
-    static boolean isInstalled() {
+    public static boolean isInstalled() {
         try {
             var version = new ProcessBuilder("chromedriver", "--version").start();
             return version.waitFor(30, TimeUnit.SECONDS) && version.exitValue() == 0;
@@ -51,7 +47,7 @@ final class HeadlessBrowser implements AutoCloseable {
     /**
      * @param folder the directory for chromedriver's log
      */
-    HeadlessBrowser(Path folder) throws IOException, InterruptedException {
+    public HeadlessBrowser(Path folder) throws IOException, InterruptedException {
         int port = FreePort.any();
         driver =
                 new ProcessBuilder("chromedriver", "--port=" + port)
@@ -61,7 +57,7 @@ final class HeadlessBrowser implements AutoCloseable {
         base = URI.create("http://127.0.0.1:" + port + "/");
         awaitDriver();
         try {
-            session = Json.text(post("session", capabilities()), "sessionId");
+            session = post("session", capabilities()).path("sessionId").asString("");
         } catch (IOException | InterruptedException | RuntimeException e) {
             close();
             throw e;
@@ -87,7 +83,7 @@ final class HeadlessBrowser implements AutoCloseable {
      */
     private static ObjectNode capabilities() {
         return (ObjectNode)
-                Json.parse(
+                JSON.readTree(
                         """
                         {"capabilities": {"alwaysMatch": {
                           "acceptInsecureCerts": true,
@@ -100,9 +96,10 @@ final class HeadlessBrowser implements AutoCloseable {
 
     private JsonNode call(HttpRequest.Builder request) throws IOException, InterruptedException {
         var response = http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
-        var value = Json.parse(response.body()).path("value");
+        var value = JSON.readTree(response.body()).path("value");
         if (response.statusCode() != 200) {
-            throw new WebDriverException(Json.text(value, "error"), Json.text(value, "message"));
+            throw new WebDriverException(
+                    value.path("error").asString(""), value.path("message").asString(""));
         }
         return value;
     }
@@ -130,14 +127,14 @@ final class HeadlessBrowser implements AutoCloseable {
      * Thrown when Chromium aborts requests because a network interface changed, which happens with
      * every new container.
      */
-    static final class NetworkChangedException extends RuntimeException {
+    public static final class NetworkChangedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
     private static final String NETWORK_CHANGED = "ERR_NETWORK_CHANGED";
 
-    void open(URI page) throws IOException, InterruptedException {
-        inSession("url", Json.object().put("url", page.toString()));
+    public void open(URI page) throws IOException, InterruptedException {
+        inSession("url", JSON.createObjectNode().put("url", page.toString()));
         requireConnection(text("body"));
     }
 
@@ -147,46 +144,60 @@ final class HeadlessBrowser implements AutoCloseable {
         }
     }
 
-    /** Waits until the element exists and is clickable, then clicks it. */
-    void click(String selector) throws IOException, InterruptedException {
-        withRetries(selector, element -> inSession(element + "/click", Json.object()));
+    /** A scenario that can start again from its beginning. */
+    public interface Scenario {
+        void run() throws Exception;
     }
 
-    void type(String selector, String text) throws IOException, InterruptedException {
-        withRetries(selector, element -> inSession(element + "/value", text("text", text)));
+    /** Repeats the scenario until no {@link NetworkChangedException} interrupts it. */
+    public static void uninterrupted(Scenario scenario) throws Exception {
+        try {
+            scenario.run();
+        } catch (NetworkChangedException e) {
+            uninterrupted(scenario);
+        }
+    }
+
+    /** Waits until the element exists and is clickable, then clicks it. */
+    public void click(String selector) throws IOException, InterruptedException {
+        retry(() -> inSession(element(selector) + "/click", JSON.createObjectNode()));
+    }
+
+    public void type(String selector, String text) throws IOException, InterruptedException {
+        retry(() -> inSession(element(selector) + "/value", text("text", text)));
     }
 
     /** Waits for an element that contains the text. */
-    void awaitText(String selector, String text) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        String found = text(selector);
-        while (!found.contains(text) && System.nanoTime() < end) {
-            pause();
-            found = text(selector);
-        }
-        assertThat(found).as(selector).contains(text);
+    public void awaitText(String selector, String text) throws IOException, InterruptedException {
+        retry(() -> {
+            var found = text(selector);
+            if (!found.contains(text)) {
+                throw new AssertionError("%s lacks '%s': %s".formatted(selector, text, found));
+            }
+        });
     }
 
     /** Evaluates a JavaScript expression in the page. */
-    String evaluate(String expression) throws IOException, InterruptedException {
+    public String evaluate(String expression) throws IOException, InterruptedException {
         var body = text("script", "return String(" + expression + ")");
         body.putArray("args");
         return inSession("execute/sync", body).asString();
     }
 
     /** Waits until a JavaScript expression has the expected value. */
-    void awaitValue(String expression, String expected) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        String found = evaluate(expression);
-        while (!found.equals(expected) && System.nanoTime() < end) {
-            pause();
-            found = evaluate(expression);
-        }
-        assertThat(found).as(expression).isEqualTo(expected);
+    public void awaitValue(String expression, String expected)
+            throws IOException, InterruptedException {
+        retry(() -> {
+            var found = evaluate(expression);
+            if (!found.equals(expected)) {
+                throw new AssertionError(
+                        "%s is '%s', not '%s'".formatted(expression, found, expected));
+            }
+        });
     }
 
     /** Returns the result of a JavaScript promise. */
-    String awaitPromise(String promise) throws IOException, InterruptedException {
+    public String awaitPromise(String promise) throws IOException, InterruptedException {
         var script =
                 "const tell = arguments[0]; (%s).then(v => tell(String(v)), e => tell(String(e)))";
         var body = text("script", script.formatted(promise));
@@ -195,8 +206,8 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     /** Takes a PNG screenshot at the given window size. */
-    byte[] screenshot(int width, int height) throws IOException, InterruptedException {
-        inSession("window/rect", Json.object().put("width", width).put("height", height));
+    public byte[] screenshot(int width, int height) throws IOException, InterruptedException {
+        inSession("window/rect", JSON.createObjectNode().put("width", width).put("height", height));
         var picture = call(HttpRequest.newBuilder(command("screenshot")).GET());
         return Base64.getDecoder().decode(picture.asString());
     }
@@ -218,25 +229,33 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     private static ObjectNode text(String name, String value) {
-        return Json.object().put(name, value);
+        return JSON.createObjectNode().put(name, value);
     }
 
-    private interface ElementAction {
-        void on(String element) throws IOException, InterruptedException;
+    private String element(String selector) throws IOException, InterruptedException {
+        var found = inSession("element", text("using", "css selector").put("value", selector));
+        return "element/" + found.path(ELEMENT).asString("");
     }
 
-    private void withRetries(String selector, ElementAction elementAction)
-            throws IOException, InterruptedException {
+    private interface Attempt {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** A command also fails if the page navigates meanwhile. */
+    private void retry(Attempt attempt) throws IOException, InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
-                var found =
-                        inSession("element", text("using", "css selector").put("value", selector));
-                elementAction.on("element/" + Json.text(found, ELEMENT));
+                attempt.run();
                 return;
-            } catch (WebDriverException e) {
+            } catch (WebDriverException | AssertionError e) {
                 if (System.nanoTime() > end) {
-                    throw e;
+                    var page = text("body");
+                    requireConnection(page);
+                    throw new AssertionError(
+                            "%s%nat %s, which shows: %.1000s"
+                                    .formatted(e.getMessage(), evaluate("location.href"), page),
+                            e);
                 }
                 pause();
             }
@@ -244,15 +263,15 @@ final class HeadlessBrowser implements AutoCloseable {
     }
 
     /** Returns the console log so far, including Content Security Policy violations. */
-    List<String> log() throws IOException, InterruptedException {
+    public List<String> log() throws IOException, InterruptedException {
         for (var line : inSession("se/log", text("type", "browser"))) {
-            log.add(Json.text(line, "message"));
+            log.add(line.path("message").asString(""));
         }
         return log;
     }
 
     /** Returns the CPU time that the browser's processes have used. */
-    Duration cpu() {
+    public Duration cpu() {
         return driver.descendants()
                 .flatMap(process -> process.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
