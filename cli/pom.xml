@@ -162,6 +162,13 @@
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-api-gateway</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-csi-api</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.audit.AuditCommand;
+import dev.kaptan.cli.login.LoginCommand;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.startup.InterruptNotice;
@@ -45,6 +46,7 @@ public final class KaptanCommand implements Runnable {
                     KubeconfigCommand.class,
                     EnvCommand.class,
                     UiCommand.class,
+                    LoginCommand.class,
                     LogsCommand.class,
                     DoctorCommand.class,
                     PauseCommand.class,

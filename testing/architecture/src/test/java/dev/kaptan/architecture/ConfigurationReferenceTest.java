@@ -65,6 +65,7 @@ class ConfigurationReferenceTest {
             | `KAPTAN_CHECKOUT` | Set by `./kaptan` to its directory |
             | `JAVA_HOME` | Java 25 or newer. The native executable needs none |
             | `DOCKER_HOST`, `DOCKER_CONTEXT`, `DOCKER_CONFIG` | Select the [Docker engine](../how-to/container-engine.md), as for the `docker` command |
+            | `BROWSER` | Program with which `kaptan login` opens the provider's page |
             | `KUBECONFIG` | File that `kaptan kubeconfig --merge` changes |
             | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the AOT cache |
             | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE` | [Proxy settings](../how-to/corporate-proxy.md) |

@@ -1,6 +1,7 @@
 package dev.kaptan.service.httpclient;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -33,6 +34,13 @@ public final class BoundedHttpCall {
         return await(
                 client.sendAsync(request, headers -> new SizeLimitedBodySubscriber(maxBytes)),
                 timeout.toMillis());
+    }
+
+    /** Says why a call failed. The JDK's client reports a failed connection without a message. */
+    public static String describe(Throwable failure) {
+        return failure instanceof ConnectException && failure.getMessage() == null
+                ? "the server is unreachable"
+                : String.valueOf(failure.getMessage());
     }
 
     /** Waits for a response, and cancels the call if there is none. */

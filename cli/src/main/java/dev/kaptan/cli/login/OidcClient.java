@@ -1,0 +1,212 @@
+package dev.kaptan.cli.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.Sha256;
+import dev.kaptan.service.httpclient.BoundedHttpCall;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Calls the endpoints of a provider, only over HTTPS. It connects with the first call. */
+final class OidcClient {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+    private static final int RANDOM_BYTES = 32;
+    private static final EnvironmentProxySelector PROXIES =
+            EnvironmentProxySelector.FROM_PROCESS_ENV;
+
+    private final String issuer;
+    private final String clientId;
+    private final @Nullable String secret;
+    private final List<String> scopes;
+    private final @Nullable Path authority;
+    private @Nullable HttpClient http;
+    private @Nullable ObjectNode metadata;
+
+    OidcClient(
+            String issuer,
+            String clientId,
+            @Nullable String secret,
+            List<String> scopes,
+            @Nullable Path authority) {
+        if (!issuer.startsWith("https://")) {
+            throw new IllegalArgumentException("--issuer-url must be an https URL, not " + issuer);
+        }
+        this.issuer = issuer;
+        this.clientId = clientId;
+        this.secret = secret;
+        this.scopes = scopes;
+        this.authority = authority;
+    }
+
+    /** Returns a state or a PKCE verifier. */
+    static String randomText() {
+        var bytes = new byte[RANDOM_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    /** Returns the parameters that begin either flow, with a PKCE challenge (RFC 7636). */
+    Map<String, String> authorizationRequest(String verifier) {
+        return new HashMap<>(
+                Map.of(
+                        "client_id",
+                        clientId,
+                        "scope",
+                        String.join(" ", scopes),
+                        "code_challenge",
+                        Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(verifier)),
+                        "code_challenge_method",
+                        "S256"));
+    }
+
+    static String encode(Map<String, String> form) {
+        return form.entrySet().stream()
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
+    }
+
+    /** Returns the URL that the discovery document has under this name. */
+    String endpoint(String name) throws IOException, InterruptedException {
+        var url = Json.text(metadata(), name);
+        if (!url.startsWith("https://")) {
+            throw new IOException(issuer + " has no " + name + " with an https URL");
+        }
+        return url;
+    }
+
+    private ObjectNode metadata() throws IOException, InterruptedException {
+        if (metadata == null) {
+            var found =
+                    send(
+                            PROXIES.request(
+                                            URI.create(
+                                                    issuer.replaceFirst("/$", "")
+                                                            + "/.well-known/openid-configuration"))
+                                    .build());
+            requireIssuer(Json.text(requireSuccess(found), "issuer"));
+            metadata = found;
+        }
+        return metadata;
+    }
+
+    private void requireIssuer(String named) throws IOException {
+        if (!named.equals(issuer)) {
+            throw new IOException(
+                    "the provider's issuer is %s, not %s: correct --issuer-url"
+                            .formatted(named, issuer));
+        }
+    }
+
+    /** Returns the endpoint's response, which may be an OAuth 2.0 error. */
+    ObjectNode post(String endpoint, Map<String, String> parameters)
+            throws IOException, InterruptedException {
+        var form = new HashMap<>(parameters);
+        form.put("client_id", clientId);
+        if (secret != null) {
+            form.put("client_secret", secret);
+        }
+        return send(
+                PROXIES.request(URI.create(endpoint(endpoint)))
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(encode(form)))
+                        .build());
+    }
+
+    /** Reads a response of the token endpoint. */
+    Tokens tokens(ObjectNode response) throws IOException {
+        var tokens = Tokens.of(requireSuccess(response));
+        requireIssuer(tokens.issuer());
+        return tokens;
+    }
+
+    /** Returns null if the user must sign in again. */
+    @Nullable Tokens refresh(Tokens old) throws IOException, InterruptedException {
+        if (old.refreshToken().isEmpty()) {
+            return null;
+        }
+        var response =
+                post(
+                        "token_endpoint",
+                        Map.of("grant_type", "refresh_token", "refresh_token", old.refreshToken()));
+        if (Json.text(response, "error").equals("invalid_grant")
+                || !requireSuccess(response).has("id_token")) {
+            return null;
+        }
+        return tokens(
+                response.has("refresh_token")
+                        ? response
+                        : response.put("refresh_token", old.refreshToken()));
+    }
+
+    /** RFC 7009, if the provider supports it. */
+    void revoke(Tokens tokens) throws IOException, InterruptedException {
+        if (!tokens.refreshToken().isEmpty() && metadata().has("revocation_endpoint")) {
+            requireSuccess(post("revocation_endpoint", Map.of("token", tokens.refreshToken())));
+        }
+    }
+
+    ObjectNode requireSuccess(ObjectNode response) throws IOException {
+        if (response.has("error")) {
+            throw new IOException(
+                    issuer
+                            + " refused: "
+                            + response.path("error_description")
+                                    .asString(Json.text(response, "error")));
+        }
+        return response;
+    }
+
+    private ObjectNode send(HttpRequest request) throws IOException, InterruptedException {
+        if (http == null) {
+            var authorities = authority == null ? "" : Files.readString(authority);
+            http =
+                    HttpClient.newBuilder()
+                            .proxy(PROXIES)
+                            .sslContext(PemFiles.trusting(authorities, UnaryOperator.identity()))
+                            .build();
+        }
+        try {
+            var response = BoundedHttpCall.send(http, request, MAX_RESPONSE_BYTES, TIMEOUT);
+            var body = objectOrEmpty(response.body());
+            if (response.statusCode() != 200 && !body.has("error")) {
+                throw new IOException("status " + response.statusCode());
+            }
+            return body;
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot call " + request.uri() + ": " + BoundedHttpCall.describe(e), e);
+        }
+    }
+
+    private static ObjectNode objectOrEmpty(byte[] body) {
+        try {
+            return Json.parseObject(body);
+        } catch (MalformedBodyException e) {
+            return Json.object();
+        }
+    }
+}
