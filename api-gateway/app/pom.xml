@@ -38,6 +38,15 @@
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-oauth2-resource-server</artifactId>
     </dependency>
+    <!-- Single sign-on. Its filters need a servlet container. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.ee11</groupId>
+      <artifactId>jetty-ee11-servlet</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
@@ -115,13 +124,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The gateway fixture, for the differential suite. -->
+          <!-- Fixtures for the differential suite and the CLI's tests. -->
           <execution>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <includes>
+                <include>dev/kaptan/gateway/FakeOidcProvider*</include>
                 <include>dev/kaptan/gateway/TestGateway*</include>
                 <include>dev/kaptan/gateway/TestPki*</include>
               </includes>

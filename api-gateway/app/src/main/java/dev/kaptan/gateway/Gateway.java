@@ -4,7 +4,6 @@ import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.server.Auditor;
 import dev.kaptan.api.engine.server.ChainPorts;
 import dev.kaptan.api.engine.server.HandlerChain;
 import dev.kaptan.api.engine.server.RequestFilter;
@@ -16,6 +15,7 @@ import dev.kaptan.gateway.engine.AdvertiseAddressResolver;
 import dev.kaptan.gateway.engine.EngineStarter;
 import dev.kaptan.gateway.engine.HeapUsageMonitor;
 import dev.kaptan.gateway.etcd.EtcdStore;
+import dev.kaptan.gateway.login.LoginFilter;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
 import dev.kaptan.gateway.security.ProviderAuthenticator;
 import dev.kaptan.gateway.swagger.SwaggerUiFilter;
@@ -64,13 +64,14 @@ public final class Gateway implements AutoCloseable {
         var tls = security.serverTls();
         var tokens = security.tokens(context.providers());
         var backends = new GatewayBackends(properties, context.local().endpoints());
-        var config = engineConfig(security, tokens, backends);
+        var keys = keys(properties.serviceAccount());
+        var config = engineConfig(security, tokens, keys, backends);
         engine = cleanups.own(new EngineStarter(port -> factory.start(config.apply(port))));
         var authenticator =
                 ProviderAuthenticator.of(
                         engine, tls.clientAuthorities(), tokens, Clock.systemUTC());
         var requests =
-                cleanups.own(handlerChain(metrics, security.auditor()))
+                cleanups.own(handlerChain(metrics, security, keys))
                         .entry(authenticator)
                         .forwardingTo(backends.forwarder(metrics));
         context.local().connect(requests, engine);
@@ -112,10 +113,12 @@ public final class Gateway implements AutoCloseable {
 
     /** Reads all files now, so that an invalid one stops the start. The argument is the port. */
     private IntFunction<ApiServerConfig> engineConfig(
-            GatewaySecurity security, AuthenticatorConfig tokens, GatewayBackends backends) {
+            GatewaySecurity security,
+            AuthenticatorConfig tokens,
+            ApiServerConfig.ServiceAccountKeys keys,
+            GatewayBackends backends) {
         var authorizers = security.authorizers();
         var values = security.storedValues();
-        var keys = keys(properties.serviceAccount());
         var extensions = backends.aggregation();
         var webhooks = cleanups.own(new WebhookClient());
         var bridge = properties.bridgeAddress();
@@ -158,8 +161,17 @@ public final class Gateway implements AutoCloseable {
                 files.issuer());
     }
 
-    private HandlerChain handlerChain(RequestMetrics metrics, Auditor auditor) {
+    private HandlerChain handlerChain(
+            RequestMetrics metrics,
+            GatewaySecurity security,
+            ApiServerConfig.ServiceAccountKeys keys) {
         var limits = properties.limits();
+        var login =
+                new LoginFilter(
+                        properties.login(),
+                        security::oidcProviders,
+                        keys.signing(),
+                        Clock.systemUTC());
         var webUi = new WebUiFilter(sessions);
         var swaggerUi = new SwaggerUiFilter();
         return new HandlerChain(
@@ -171,8 +183,12 @@ public final class Gateway implements AutoCloseable {
                 metrics,
                 new ChainPorts(
                         (exchange, api) ->
-                                webUi.filter(exchange, other -> swaggerUi.filter(other, api)),
-                        auditor,
+                                login.filter(
+                                        exchange,
+                                        ui ->
+                                                webUi.filter(
+                                                        ui, other -> swaggerUi.filter(other, api))),
+                        security.auditor(),
                         UnaryOperator.identity(),
                         tracing(),
                         Map.of(LoginCodeHandler.PATH, new LoginCodeHandler(sessions)::serve)));

@@ -10,6 +10,7 @@ import dev.kaptan.gateway.authorization.AuthorizationConfigFile;
 import dev.kaptan.gateway.authorization.ReloadingAuthorizerChainFactory;
 import dev.kaptan.gateway.kms.KmsPluginPool;
 import dev.kaptan.gateway.oidc.OidcAndAnonymousConfig;
+import dev.kaptan.gateway.oidc.OidcProvider;
 import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ConfigReloadMetrics;
 import dev.kaptan.gateway.reload.DerivedValue;
@@ -47,6 +48,7 @@ final class GatewaySecurity {
     private final ConfigFileWatcher files;
     private final WebUiSessions sessions;
     private final Cleanups stop;
+    private final @Nullable Supplier<OidcAndAnonymousConfig> rules;
 
     GatewaySecurity(
             GatewayProperties properties,
@@ -58,6 +60,7 @@ final class GatewaySecurity {
         this.files = stop.own(new ConfigFileWatcher());
         this.sessions = sessions;
         this.stop = stop;
+        this.rules = authenticationRules();
     }
 
     /** Loads the TLS files, and revokes all web UI sessions when the client CAs change. */
@@ -80,7 +83,6 @@ final class GatewaySecurity {
         if (file != null) {
             local.add(StaticTokenAuthenticator.read(file));
         }
-        var rules = authenticationRules();
         if (rules != null) {
             local.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
         }
@@ -92,6 +94,11 @@ final class GatewaySecurity {
         remote.addAll(tokenWebhooks());
         return new AuthenticatorConfig(
                 local, remote, () -> anonymous(rules == null ? null : rules.get().anonymous()));
+    }
+
+    /** Returns the OIDC providers that are trusted now. */
+    List<OidcProvider> oidcProviders() {
+        return rules == null ? List.of() : rules.get().tokens().providers();
     }
 
     /**
@@ -128,18 +135,18 @@ final class GatewaySecurity {
         if (provider == null) {
             return null;
         }
-        var rules = OidcAndAnonymousConfig.of(provider.settings(), Clock.systemUTC());
-        return () -> rules;
+        var fixed = OidcAndAnonymousConfig.of(provider.settings(), Clock.systemUTC());
+        return () -> fixed;
     }
 
     private OidcAndAnonymousConfig authenticationRules(
             Path file, @Nullable OidcAndAnonymousConfig before) {
-        var rules = OidcAndAnonymousConfig.read(file, before, Clock.systemUTC());
-        if (rules.anonymous() != null && properties.anonymous() != null) {
+        var loaded = OidcAndAnonymousConfig.read(file, before, Clock.systemUTC());
+        if (loaded.anonymous() != null && properties.anonymous() != null) {
             throw new IllegalArgumentException(
                     "kaptan.gateway.anonymous cannot be set when anonymous is in " + file);
         }
-        return rules;
+        return loaded;
     }
 
     private AnonymousAccess anonymous(@Nullable AnonymousAccess fromFile) {

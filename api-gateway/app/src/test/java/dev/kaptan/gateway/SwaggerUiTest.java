@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.HeadlessBrowser;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,21 +16,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 
 @Tag("integration")
 class SwaggerUiTest {
 
+    private static final String DEPLOYMENT = "/apis/apps/v1/namespaces/default/deployments/example";
+    private static final String BODY =
+            "document.querySelector('.opblock.is-open .body-param__text')?.value";
+
     @TempDir static Path folder;
     private static TestGateway gateway;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() throws Exception {
+        // No controller creates the default ServiceAccount, which the example of a Pod uses.
         gateway = TestGateway.start(folder, ApiServer::start);
+        gateway.admin()
+                .send(
+                        gateway.request("/api/v1/namespaces/default/serviceaccounts")
+                                .header("Content-Type", "application/json")
+                                .POST(
+                                        BodyPublishers.ofString(
+                                                "{\"metadata\": {\"name\": \"default\"}}"))
+                                .build(),
+                        BodyHandlers.discarding());
     }
 
     @AfterAll
@@ -38,22 +55,7 @@ class SwaggerUiTest {
 
     @Test
     void aUserAuthenticatesAndListsNamespacesInSwaggerUi() throws Exception {
-        assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
-        try (var browser = new HeadlessBrowser(folder)) {
-            while (!listsNamespaces(browser)) {
-                // Chromium aborts its requests when other tests start containers.
-            }
-            assertThat(browser.log())
-                    .as("violations of the page's own policy")
-                    .noneMatch(line -> line.contains("Content Security Policy"));
-        }
-    }
-
-    private static boolean listsNamespaces(HeadlessBrowser browser) throws Exception {
-        try {
-            // A second attempt must start without a token, and load the page again.
-            browser.open(gateway.uri("/swagger-ui/page.css"));
-            browser.evaluate("sessionStorage.clear()");
+        inBrowser(browser -> {
             browser.open(gateway.uri("/swagger-ui/#/core_v1/listCoreV1Namespace"));
             browser.awaitText("#message", "Sign in with a bearer token");
             browser.type("#token", "wrong");
@@ -62,12 +64,111 @@ class SwaggerUiTest {
             browser.type("#token", "root-token");
             browser.click("#sign-in button");
             browser.awaitText("#message", "Signed in.");
+            browser.awaitText(
+                    ".opblock.is-open .opblock-summary-description", "objects of kind Namespace");
             browser.click(".opblock.is-open .execute");
             browser.awaitText(".live-responses-table", "kube-node-lease");
-            return true;
-        } catch (HeadlessBrowser.NetworkChangedException e) {
-            return false;
-        }
+            browser.awaitValue("document.getElementById('single-sign-on').hidden", "true");
+
+            browser.click("#documents option[value^='/openapi/v3/apis/batch/v1']");
+            browser.awaitText("#swagger-ui", "Create a CronJob");
+            browser.click("#sign-out");
+            browser.awaitText("#message", "Sign in with a bearer token");
+        });
+    }
+
+    @Test
+    void executeCreatesPatchesAndDeletesADeployment() throws Exception {
+        inBrowser(browser -> {
+            signIn(browser);
+            delete(DEPLOYMENT);
+            openDeployment(browser, "create");
+            assertThat(browser.evaluate(BODY).lines()).hasSizeBetween(10, 40);
+            execute(browser, "201");
+
+            for (var type :
+                    List.of(
+                            "merge-patch+json",
+                            "strategic-merge-patch+json",
+                            "json-patch+json",
+                            "apply-patch+yaml")) {
+                openDeployment(browser, "patch");
+                browser.click(
+                        ".opblock.is-open .body-param-content-type option[value='application/"
+                                + type
+                                + "']");
+                execute(browser, "200");
+                browser.awaitText(".curl-command", type);
+            }
+            var deployment = Json.parse(gateway.get(gateway.admin(), DEPLOYMENT).body());
+            assertThat(deployment.at("/spec/replicas").asInt()).isEqualTo(2);
+            assertThat(deployment.at("/spec/template/spec/containers/0").toString())
+                    .contains("GREETING", "kaptan.dev/hello:1");
+            assertThat(Json.text(deployment, "metadata", "labels", "tier")).isEqualTo("web");
+            assertThat(Json.text(deployment, "metadata", "annotations", "applied"))
+                    .isEqualTo("true");
+
+            openDeployment(browser, "delete");
+            execute(browser, "200");
+            assertThat(gateway.get(gateway.admin(), DEPLOYMENT).statusCode()).isEqualTo(404);
+        });
+    }
+
+    @Test
+    void everyOperationHasASummaryAndEveryExampleWorks() throws Exception {
+        var check = Files.readString(Path.of("src/test/resources/ui/examples-check.js"));
+        inBrowser(browser -> {
+            signIn(browser);
+            browser.evaluate(
+                    "(%s)().catch(String).then(report => window.report = report)".formatted(check));
+            browser.awaitValue("Boolean(window.report)", "true");
+            var report = browser.evaluate("window.report");
+            if (report.contains("Failed to fetch")
+                    && browser.log().toString().contains("ERR_NETWORK_CHANGED")) {
+                throw new HeadlessBrowser.NetworkChangedException();
+            }
+            assertThat(report).matches("[1-9]\\d\\d requests, no problems");
+        });
+    }
+
+    private interface Steps {
+        void run(HeadlessBrowser browser) throws Exception;
+    }
+
+    private static void inBrowser(Steps steps) throws Exception {
+        assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
+        HeadlessBrowser.uninterrupted(() -> {
+            try (var browser = new HeadlessBrowser(folder)) {
+                steps.run(browser);
+                assertThat(browser.log())
+                        .as("violations of the page's own policy")
+                        .noneMatch(line -> line.contains("Content Security Policy"));
+            }
+        });
+    }
+
+    private static void signIn(HeadlessBrowser browser) throws Exception {
+        browser.open(gateway.uri("/swagger-ui/page.css"));
+        browser.evaluate("sessionStorage.setItem('kaptan.token', 'root-token')");
+    }
+
+    private static void openDeployment(HeadlessBrowser browser, String verb) throws Exception {
+        browser.open(gateway.uri("/swagger-ui/page.css"));
+        browser.open(
+                gateway.uri(
+                        "/swagger-ui/?api=apis/apps/v1#/apps_v1/"
+                                + verb
+                                + "AppsV1NamespacedDeployment"));
+        browser.awaitValue("Boolean(" + BODY + ")", "true");
+    }
+
+    private static void execute(HeadlessBrowser browser, String status) throws Exception {
+        browser.click(".opblock.is-open .execute");
+        browser.awaitText(".live-responses-table tbody .response-col_status", status);
+    }
+
+    private static void delete(String path) throws Exception {
+        gateway.admin().send(gateway.request(path).DELETE().build(), BodyHandlers.discarding());
     }
 
     @ParameterizedTest

@@ -106,6 +106,9 @@ public final class TestGateway implements AutoCloseable {
                                 "--kaptan.gateway.store.endpoints=http://127.0.0.1:1",
                                 "--kaptan.gateway.service-account.signing-key=" + pki.signingKey(),
                                 "--kaptan.gateway.token-file=" + tokens));
+        for (var replacement : more) {
+            args.removeIf(arg -> arg.startsWith(replacement.split("=", 2)[0] + "="));
+        }
         args.addAll(List.of(more));
         var application = GatewayApplication.application();
         application.addInitializers(created -> {

@@ -77,6 +77,27 @@ class TutorialsIT {
                 .doesNotContain("SchedulingDisabled", "database");
     }
 
+    @Test
+    void restClients() throws IOException {
+        var page = Files.readString(LaunchedCluster.ROOT.resolve("docs/tutorials/rest-clients.md"));
+        Files.writeString(home.resolve("Scale.java"), page.split("```java\n")[1].split("```")[0]);
+        Files.createSymbolicLink(
+                home.resolve("lib"), LaunchedCluster.ROOT.resolve("cli/target/kaptan/lib"));
+        Files.createSymbolicLink(
+                home.resolve("bin/java"), Path.of(System.getProperty("java.home"), "bin/java"));
+
+        assertThat(follow("rest-clients.md"))
+                .containsSubsequence(
+                        "deployment.apps/web condition met",
+                        "\"replicas\":2",
+                        "ADDED web-",
+                        "secrets is forbidden",
+                        "web: 2 replicas",
+                        "web: 3 replicas",
+                        "deployments.apps \"missing\" not found",
+                        "Success");
+    }
+
     private String follow(String tutorial) throws IOException {
         return run(scriptOf(tutorial));
     }

@@ -15,8 +15,11 @@ import java.util.regex.Pattern;
 /** The native executable contains whatever the command can reach (ADR 92). */
 class CommandWithoutSpringTest {
 
-    /** Runs the agent's Spring Boot service, and only on a JVM. */
-    private static final String AGENT_SERVICE = "dev.kaptan.cli.command.RunAgentServiceCommand";
+    /** The agent's Spring Boot service and single sign-on, which the executable leaves out. */
+    private static final List<String> ONLY_ON_A_JVM =
+            List.of(
+                    "dev.kaptan.cli.command.RunAgentServiceCommand",
+                    "dev.kaptan.gateway.login.LoginServlet");
 
     /** The parts of Spring that work without an application context. */
     private static final Pattern PLAIN_SPRING =
@@ -47,7 +50,7 @@ class CommandWithoutSpringTest {
                 var type = dependency.getTargetClass().getBaseComponentType();
                 if (users.putIfAbsent(type.getName(), user.getName()) == null
                         && type.getName().startsWith("dev.kaptan.")
-                        && !type.getName().equals(AGENT_SERVICE)) {
+                        && !ONLY_ON_A_JVM.contains(type.getName())) {
                     pending.add(type);
                 }
             }

@@ -20,12 +20,15 @@ import com.nimbusds.jose.proc.SecurityContext;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.service.httpclient.BoundedHttpCall;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtException;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -44,7 +47,10 @@ import java.util.function.Supplier;
 final class JwksSource implements JWKSource<SecurityContext> {
 
     private static final Logger LOG = LoggerFactory.getLogger(JwksSource.class);
-    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Requests wait this long for another request's fetch, which gets two documents. */
+    private static final Duration FETCH_TIMEOUT = OidcProviderClient.TIMEOUT.multipliedBy(2);
+
     private static final Duration FETCH_INTERVAL = Duration.ofSeconds(10);
     private static final Duration REFRESH_AGE = Duration.ofMinutes(10);
     private static final Duration MAX_AGE = Duration.ofHours(1);
@@ -59,6 +65,7 @@ final class JwksSource implements JWKSource<SecurityContext> {
     private final InstantSource clock;
     private final JWKSetSource<SecurityContext> cache;
     private volatile @Nullable String lastFailure;
+    private volatile @Nullable ObjectNode lastMetadata;
 
     JwksSource(OidcIssuer issuer, DocumentFetcher documents, InstantSource clock) {
         this.issuer = issuer;
@@ -98,7 +105,7 @@ final class JwksSource implements JWKSource<SecurityContext> {
     Jwt withRefresh(Supplier<Jwt> verification) {
         JWKSet before = keys(noRefresh());
         if (before == null) {
-            throw new JwtException(requireNonNullElse(lastFailure, issuer.url() + " timed out"));
+            throw new JwtException(failure());
         }
         try {
             return verification.get();
@@ -108,6 +115,19 @@ final class JwksSource implements JWKSource<SecurityContext> {
             }
             return verification.get();
         }
+    }
+
+    /** Returns the discovery document that led to the current keys. */
+    ObjectNode metadata() throws IOException {
+        var metadata = keys(noRefresh()) == null ? null : lastMetadata;
+        if (metadata == null) {
+            throw new IOException(failure());
+        }
+        return metadata;
+    }
+
+    private String failure() {
+        return requireNonNullElse(lastFailure, issuer.url() + " timed out");
     }
 
     /** Returns the issuer's keys, or null if a required fetch fails or is rate-limited. */
@@ -140,13 +160,15 @@ final class JwksSource implements JWKSource<SecurityContext> {
                 }
                 byte[] keys = documents.get(URI.create(Json.text(metadata, "jwks_uri")));
                 lastFailure = null;
+                lastMetadata = metadata;
                 return JWKSet.parse(new String(keys, UTF_8));
             } catch (IOException
                     | ParseException
                     | MalformedBodyException
                     | IllegalArgumentException e) {
-                lastFailure = "cannot get the keys of " + issuer.url() + ": " + e.getMessage();
-                LOG.warn("Failed to fetch the keys of {}: {}", issuer.url(), e.getMessage());
+                String reason = BoundedHttpCall.describe(e);
+                lastFailure = "cannot get the keys of " + issuer.url() + ": " + reason;
+                LOG.warn("Failed to fetch the keys of {}: {}", issuer.url(), reason);
                 throw new JWKSetUnavailableException(lastFailure, e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

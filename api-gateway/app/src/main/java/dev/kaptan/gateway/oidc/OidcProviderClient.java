@@ -14,33 +14,39 @@ import java.util.function.UnaryOperator;
 /** Fetches an OIDC provider's public documents over HTTPS, with time and size limits. */
 final class OidcProviderClient {
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    /** Generous, because a provider that has just started, or a busy host, takes many seconds. */
+    static final Duration TIMEOUT = Duration.ofSeconds(25);
+
     private static final long MAX_DOCUMENT_BYTES = 1 << 20;
 
     private OidcProviderClient() {}
 
     static JwksSource.DocumentFetcher of(String authorities) {
-        return of(authorities, EnvironmentProxySelector.FROM_PROCESS_ENV);
+        return of(authorities, EnvironmentProxySelector.FROM_PROCESS_ENV, TIMEOUT);
     }
 
-    static JwksSource.DocumentFetcher of(String authorities, EnvironmentProxySelector proxies) {
-        HttpClient client =
-                ReconnectingHttpClient.forCalls()
-                        .connectTimeout(CONNECT_TIMEOUT)
-                        .proxy(proxies)
-                        .sslContext(PemFiles.trusting(authorities, UnaryOperator.identity()))
-                        .build();
-        return uri -> get(client, proxies, uri);
+    static JwksSource.DocumentFetcher of(
+            String authorities, EnvironmentProxySelector proxies, Duration timeout) {
+        HttpClient client = httpClient(authorities, proxies);
+        return uri -> get(client, proxies, uri, timeout);
     }
 
-    private static byte[] get(HttpClient client, EnvironmentProxySelector proxies, URI uri)
+    static HttpClient httpClient(String authorities, EnvironmentProxySelector proxies) {
+        return ReconnectingHttpClient.forCalls()
+                .connectTimeout(TIMEOUT)
+                .proxy(proxies)
+                .sslContext(PemFiles.trusting(authorities, UnaryOperator.identity()))
+                .build();
+    }
+
+    private static byte[] get(
+            HttpClient client, EnvironmentProxySelector proxies, URI uri, Duration timeout)
             throws IOException, InterruptedException {
         if (!"https".equals(uri.getScheme())) {
             throw new IOException("'" + uri + "' is not an https URL");
         }
         var request = proxies.request(uri).build();
-        var response = BoundedHttpCall.send(client, request, MAX_DOCUMENT_BYTES, TIMEOUT);
+        var response = BoundedHttpCall.send(client, request, MAX_DOCUMENT_BYTES, timeout);
         if (response.statusCode() != 200) {
             throw new IOException(uri + " returned status " + response.statusCode());
         }

@@ -13,7 +13,8 @@ import java.io.IOException;
 /**
  * Serves <a href="https://github.com/swagger-api/swagger-ui">Swagger UI</a> for the server's
  * OpenAPI v3 documents below {@value #PATH}. The UI fetches documents and objects with the token of
- * the web UI's session in the same tab, or one that its user enters.
+ * the web UI's session in the same tab, or one that its user enters. It adds summaries and examples
+ * in the browser, so that the served documents stay equal to upstream's.
  */
 public final class SwaggerUiFilter implements RequestFilter {
 
@@ -36,7 +37,7 @@ public final class SwaggerUiFilter implements RequestFilter {
     private static @Nullable String resource(String name) {
         return switch (name) {
             case "" -> RESOURCE_ROOT + "page.html";
-            case "page.css", "page.js" -> RESOURCE_ROOT + name;
+            case "page.css", "page.js", "document.js", "examples.js" -> RESOURCE_ROOT + name;
             case "swagger-ui.css", "swagger-ui-bundle.js" -> bundled() + name;
             case "favicon.png" -> bundled() + "favicon-32x32.png";
             default -> null;

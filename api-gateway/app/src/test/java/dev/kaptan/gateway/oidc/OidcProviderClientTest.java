@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.gateway.FakeHttpProxy;
 import dev.kaptan.gateway.TestPki;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,28 +40,13 @@ class OidcProviderClientTest {
         try (var proxy = new FakeHttpProxy(server.getAddress().getPort())) {
             var documents =
                     OidcProviderClient.of(
-                            Files.readString(authority.authorityFile()), proxy.proxies());
-            assertThat(fetchWithRetries(documents, URI.create("https://login.example.test/keys")))
+                            Files.readString(authority.authorityFile()), proxy.proxies(), TIMEOUT);
+            assertThat(documents.get(URI.create("https://login.example.test/keys")))
                     .asString()
                     .isEqualTo("{}");
             assertThat(proxy.connections).containsOnly("login.example.test:443");
         } finally {
             server.stop(0);
-        }
-    }
-
-    /** The client times out after a few seconds, which the first call may exceed on a busy host. */
-    private static byte[] fetchWithRetries(JwksSource.DocumentFetcher documents, URI uri)
-            throws Exception {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            try {
-                return documents.get(uri);
-            } catch (HttpTimeoutException busy) {
-                if (System.nanoTime() > end) {
-                    throw busy;
-                }
-            }
         }
     }
 
@@ -87,7 +73,11 @@ class OidcProviderClientTest {
         server.start();
         try {
             var uri = URI.create("https://127.0.0.1:" + server.getAddress().getPort() + "/keys");
-            var documents = OidcProviderClient.of(Files.readString(authority.authorityFile()));
+            var documents =
+                    OidcProviderClient.of(
+                            Files.readString(authority.authorityFile()),
+                            EnvironmentProxySelector.NONE,
+                            Duration.ofSeconds(2));
             assertThatThrownBy(() -> documents.get(uri)).isInstanceOf(HttpTimeoutException.class);
         } finally {
             over.countDown();

@@ -34,7 +34,7 @@ public final class JettyExchange extends Exchange {
     private final Response response;
     private final Executor threads;
     private @Nullable InputStream in;
-    private Callback.@Nullable Completable upgraded;
+    private Callback.@Nullable Completable handedOver;
 
     /**
      * @param threads runs the writers of WebSocket connections
@@ -60,6 +60,27 @@ public final class JettyExchange extends Exchange {
             return jetty.request;
         }
         throw ApiException.badRequest("only HTTP/1.1 connections can be upgraded");
+    }
+
+    /**
+     * Lets a Jetty handler respond, on this thread.
+     *
+     * @throws ApiException NotFound if the handler declines, or the request has no connection
+     */
+    public static void delegate(Exchange exchange, Request.Handler handler) throws IOException {
+        var completion = new Callback.Completable();
+        try {
+            if (!(exchange instanceof JettyExchange jetty)
+                    || !handler.handle(jetty.request, jetty.response, completion)) {
+                throw ApiException.unknownPath();
+            }
+            jetty.setStatus(jetty.response.getStatus());
+            jetty.handedOver = completion;
+        } catch (IOException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
     }
 
     @Override
@@ -155,13 +176,13 @@ public final class JettyExchange extends Exchange {
             throw ApiException.badRequest("the request is not a valid WebSocket handshake");
         }
         setStatus(HttpStatus.SWITCHING_PROTOCOLS_101);
-        upgraded = handshake;
+        handedOver = handshake;
     }
 
     /** Sends what remains of the response, without blocking. */
     void complete(Callback done) {
-        if (upgraded != null) {
-            done.completeWith(upgraded);
+        if (handedOver != null) {
+            done.completeWith(handedOver);
         } else if (out().isClosed()) {
             done.succeeded();
         } else {

@@ -1,9 +1,6 @@
-"use strict";
+import { logOut, providerName, startLogin, token } from "../ui/token.js";
+import { withExamples } from "./document.js";
 
-// Shared with the web UI in the same tab. It is never a cookie, so other sites cannot send requests with it.
-const TOKEN_KEY = "kaptan.token";
-
-let token = sessionStorage.getItem(TOKEN_KEY) ?? "";
 let swaggerUi;
 
 const element = id => document.getElementById(id);
@@ -12,14 +9,26 @@ const showMessage = text => {
   element("message").textContent = text;
 };
 
-const credentials = () => (token ? { Authorization: `Bearer ${token}` } : {});
+const showError = error => showMessage(error instanceof TypeError ? `Cannot reach the server: ${error.message}` : error.message);
+
+const credentials = async () => {
+  const bearer = await token.fresh();
+  return bearer ? { Authorization: `Bearer ${bearer}` } : {};
+};
 
 /** Adds the token only to requests for this server. */
-const authorize = request => {
+const authorize = async request => {
   if (new URL(request.url, location.href).origin === location.origin) {
-    request.headers = { ...request.headers, ...credentials() };
+    request.headers = { ...request.headers, ...(await credentials()) };
   }
   return request;
+};
+
+const reportExpiry = response => {
+  if (response.status === 401) {
+    showMessage(token.failure() ?? "Your session has expired. Sign in again.");
+  }
+  return response;
 };
 
 /** Swagger UI's own dialog requires typing "Bearer", and does not apply to loading the documents. */
@@ -30,17 +39,39 @@ const hideAuthorizeButtons = () => ({
   },
 });
 
-const show = url => {
+/** Forgets a token that the server rejects. */
+const load = async url => {
+  const response = await fetch(url, { headers: await credentials() });
+  const body = await response.json();
+  if (response.ok) {
+    return body;
+  }
+  const message = token.get()
+    ? (token.failure() ?? `${response.status}: ${body.message}`)
+    : "Sign in with a bearer token, or open the link that kaptan ui prints and click Swagger UI.";
+  if (response.status === 401) {
+    token.set(null);
+  }
+  throw new Error(message);
+};
+
+const show = async () => {
+  const { value: url, selectedOptions: [{ text: api }] } = element("documents");
+  const spec = withExamples(await load(url));
+  if (element("documents").value !== url) {
+    return;
+  }
+  history.replaceState(null, "", `?api=${api}${location.hash}`);
   if (swaggerUi) {
-    swaggerUi.specActions.updateUrl(url);
-    swaggerUi.specActions.download(url);
+    swaggerUi.specActions.updateSpec(JSON.stringify(spec));
     return;
   }
   swaggerUi = SwaggerUIBundle({
-    url,
+    spec,
     dom_id: "#swagger-ui",
     plugins: [hideAuthorizeButtons],
     requestInterceptor: authorize,
+    responseInterceptor: reportExpiry,
     // The curl command beside a response then omits the token.
     showMutatedRequest: false,
     deepLinking: true,
@@ -52,37 +83,26 @@ const show = url => {
   });
 };
 
-/** Lists the OpenAPI documents and shows the core API. Returns false if the server rejects the request. */
+/** Lists the OpenAPI documents, and shows the one that `?api=` names, or else the core API. */
 const listDocuments = async () => {
-  const response = await fetch("/openapi/v3", { headers: credentials() });
-  if (!response.ok) {
-    const status = await response.json();
-    showMessage(token ? `${response.status}: ${status.message}` : "Sign in with a bearer token, or open the link that kaptan ui prints and click Swagger UI.");
-    return false;
-  }
-  const { paths } = await response.json();
+  const { paths } = await load("/openapi/v3");
   const options = Object.keys(paths).sort().map(path => new Option(path, paths[path].serverRelativeURL));
+  const named = name => options.find(option => option.text === name);
   element("documents").replaceChildren(...options);
-  const core = options.find(option => option.text === "api/v1") ?? options[0];
-  core.selected = true;
+  (named(new URLSearchParams(location.search).get("api")) ?? named("api/v1") ?? options[0]).selected = true;
   element("document-picker").hidden = false;
-  show(core.value);
-  return true;
+  await show();
 };
 
-element("documents").addEventListener("change", event => show(event.target.value));
-
-/** Exchanges the single-use code of a sign-in link for a token. Returns false if the server rejects it. */
+/** Exchanges the single-use code of a sign-in link for a token. */
 const redeemCode = async code => {
   history.replaceState(null, "", location.pathname);
   const response = await fetch("/ui/session", { method: "POST", headers: { Authorization: `Bearer ${code}` } });
   const body = await response.json();
-  if (response.ok) {
-    token = body.token;
-  } else {
-    showMessage(body.message);
+  if (!response.ok) {
+    throw new Error(body.message);
   }
-  return response.ok;
+  token.set(body.token);
 };
 
 /** A client certificate, or a server with public documents, needs no token. */
@@ -90,20 +110,27 @@ const signIn = async () => {
   showMessage("");
   const code = /^#code=([\w-]+)$/.exec(location.hash)?.[1];
   try {
-    if ((!code || (await redeemCode(code))) && (await listDocuments()) && token) {
-      sessionStorage.setItem(TOKEN_KEY, token);
-      showMessage("Signed in.");
+    if (code) {
+      await redeemCode(code);
     }
+    await listDocuments();
+    showMessage(token.get() ? "Signed in." : "");
   } catch (error) {
-    showMessage(`Cannot reach the server: ${error.message}`);
+    showError(error);
   }
+  element("sign-out").hidden = !token.get();
 };
+
+element("documents").addEventListener("change", () => show().catch(showError));
+element("single-sign-on").addEventListener("click", () => startLogin().catch(showError));
+element("sign-out").addEventListener("click", () => logOut().then(leaving => leaving || location.reload(), showError));
 
 element("sign-in").addEventListener("submit", event => {
   event.preventDefault();
-  token = element("token").value.trim();
+  token.set(element("token").value.trim());
   element("token").value = "";
   signIn();
 });
 
+providerName().then(name => Object.assign(element("single-sign-on"), { hidden: !name, textContent: `Sign in with ${name}` }), showError);
 signIn();

@@ -1,5 +1,6 @@
 // Requests to the API server with the signed-in user's credentials.
-import { endSession, session, token } from "./session.js";
+import { endSession, session } from "./session.js";
+import { token } from "./token.js";
 
 /** An error response, with the server's Status. */
 export class ApiError extends Error {
@@ -27,9 +28,9 @@ const errorOf = async response => {
 };
 
 /** Returns the response whatever its status. `bearerToken` overrides the user's token. */
-export const send = (path, { method, body, type, accept, bearerToken, signal, redirect, credentials } = {}) => {
+export const send = async (path, { method, body, type, accept, bearerToken, signal, redirect, credentials } = {}) => {
   const headers = { Accept: accept ?? "application/json" };
-  const bearer = bearerToken ?? token.get();
+  const bearer = bearerToken ?? (await token.fresh());
   if (bearer) {
     headers.Authorization = `Bearer ${bearer}`;
   }

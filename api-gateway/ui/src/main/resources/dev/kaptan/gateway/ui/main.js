@@ -235,11 +235,11 @@ const Cluster = ({ user }) => {
 
 const App = () => {
   language.use();
-  const { state, retrying, user, reason } = session.use();
+  const { state, retrying, user, reason, message } = session.use();
   if (state === "starting") {
     return retrying ? html`<main class="sign-in"><p class="notice wait" role="status">${t("No connection. Retrying…")}</p></main>` : null;
   }
-  return state === "in" ? html`<${Cluster} user=${user} />` : html`<${SignIn} reason=${reason} />`;
+  return state === "in" ? html`<${Cluster} user=${user} />` : html`<${SignIn} reason=${reason} message=${message} />`;
 };
 
 session.subscribe(() => {

@@ -6,7 +6,7 @@ import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { pathOf } from "./kinds.js";
 import { usePermissions } from "./permissions.js";
-import { token } from "./session.js";
+import { token } from "./token.js";
 
 const MAX_RESPONSE_CHARS = 4000;
 const FIRST_UNPRIVILEGED_PORT = 1024;

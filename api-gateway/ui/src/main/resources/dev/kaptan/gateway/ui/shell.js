@@ -5,7 +5,7 @@ import { request } from "./api.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { containersOf, defaultContainer } from "./logs.js";
-import { token } from "./session.js";
+import { token } from "./token.js";
 import { loadTerminal, openTerminal } from "./terminal.js";
 
 const STDIN = 0;
@@ -98,7 +98,7 @@ const Session = ({ path, container, onEscape }) => {
   const box = useRef();
   const [loaded, setLoaded] = useState(false);
   useEffect(() => {
-    loadTerminal().then(() => setLoaded(true), error => setMessage(error.message));
+    Promise.all([loadTerminal(), token.fresh()]).then(() => setLoaded(true), error => setMessage(error.message));
   }, []);
   useEffect(() => {
     if (!loaded) {

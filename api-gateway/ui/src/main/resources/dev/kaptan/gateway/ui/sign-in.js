@@ -1,10 +1,11 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 
 import { ApiError, isRejection, json } from "./api.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { discover } from "./kinds.js";
-import { endSession, session, token } from "./session.js";
+import { endSession, session } from "./session.js";
+import { completeLogin, isLoginResponse, LoginError, logOut, providerName, startLogin, token } from "./token.js";
 
 const whoAmI = async () => {
   const review = { apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" };
@@ -31,7 +32,8 @@ const signIn = async bearerToken => {
     }
     session.set({ state: "starting", retrying: true });
     // The user may have opened another sign-in link meanwhile.
-    setTimeout(() => session.get().retrying && token.get() === bearerToken && signIn(bearerToken), Math.max(RETRY_DELAY_MS, error.retryAfterMs ?? 0));
+    const tried = token.get();
+    setTimeout(() => session.get().retrying && token.get() === tried && signIn(tried), Math.max(RETRY_DELAY_MS, error.retryAfterMs ?? 0));
   }
 };
 
@@ -54,18 +56,31 @@ const redeemCode = async () => {
   }
 };
 
+const loginFailed = error => endSession("unreachable", error instanceof LoginError ? error.message : undefined);
+
+/** Returns whether the login succeeded, and began in the web UI rather than in Swagger UI. */
+const returnFromProvider = async () => {
+  try {
+    const page = await completeLogin();
+    const here = page.pathname === location.pathname;
+    location.replace(here ? page.hash || "#/" : page);
+    return here;
+  } catch (error) {
+    loginFailed(error);
+    return false;
+  }
+};
+
 export const startSession = async () => {
-  if (!hasLoginCode() || (await redeemCode())) {
+  if (isLoginResponse() ? await returnFromProvider() : !hasLoginCode() || (await redeemCode())) {
     await signIn(token.get());
   }
 };
 
 export const signOut = async () => {
-  const bearerToken = token.get();
+  const ended = logOut();
   endSession();
-  if (bearerToken) {
-    await json("session", { method: "DELETE", bearerToken }).catch(() => {});
-  }
+  await ended.catch(error => error instanceof LoginError && !token.get() && loginFailed(error));
 };
 
 const reasons = {
@@ -79,8 +94,12 @@ const COMMANDS = `kubectl create serviceaccount me
 kubectl create clusterrolebinding me --clusterrole=view --serviceaccount=default:me
 kubectl create token me`;
 
-export const SignIn = ({ reason }) => {
+export const SignIn = ({ reason, message = reasons[reason]?.() }) => {
   const [input, setInput] = useState("");
+  const [provider, setProvider] = useState();
+  useEffect(() => {
+    providerName().then(setProvider, () => {});
+  }, []);
   const submit = event => {
     event.preventDefault();
     setInput("");
@@ -89,7 +108,8 @@ export const SignIn = ({ reason }) => {
   return html`<main class="sign-in">
     <img src="icon.svg" alt="" width="56" height="56" />
     <h1>Kaptan</h1>
-    ${reasons[reason] && html`<p class="notice bad" role="alert">${reasons[reason]()}</p>`}
+    ${message && html`<p class="notice bad" role="alert">${message}</p>`}
+    ${provider && html`<button id="single-sign-on" class="main" onClick=${() => startLogin().catch(loginFailed)}>${t("Sign in with {0}", provider)}</button>`}
     <form onSubmit=${submit}>
       <label for="token">${t("Token")}</label>
       <input id="token" type="password" autocomplete="off" required autofocus value=${input} onInput=${event => setInput(event.target.value)} />

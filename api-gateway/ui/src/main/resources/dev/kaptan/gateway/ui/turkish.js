@@ -122,6 +122,7 @@ export default {
   "Show changes": "Değişiklikleri göster",
   "Show response": "Yanıtını göster",
   "Sign in": "Oturum aç",
+  "Sign in with {0}": "{0} ile oturum aç",
   "Sign out": "Oturumu kapat",
   "Space": "Boşluk",
   "Restart shell": "Yeniden başlat",
