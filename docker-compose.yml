@@ -59,14 +59,16 @@ services:
 
   gateway:
     <<: *kaptan
-    depends_on: *after-pki
+    depends_on:
+      <<: *after-pki
+      keycloak-setup: {condition: service_completed_successfully, required: false}
     command: [dev.kaptan.gateway.GatewayApplication, --spring.config.import=/opt/kaptan/image/compose/gateway/application.yaml]
     ports: ["127.0.0.1:${KAPTAN_PORT:-6443}:6443"]
     extra_hosts: [host.kaptan.internal:host-gateway]
     networks:
       default: {ipv4_address: 10.245.254.9}
       store:
-    volumes: [gateway-keys:/keys:ro]
+    volumes: [gateway-keys:/keys:ro, single-sign-on:/single-sign-on:ro]
 
   # Exits when the API is ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
   ready:
@@ -122,6 +124,47 @@ services:
     entrypoint: [cat, /keys/kubeconfig]
     volumes: [admin-keys:/keys:ro]
 
+  # docker compose --profile keycloak up --build -d --wait
+  # docker compose logs keycloak-setup   # the users and their passwords
+  keycloak:
+    image: keycloak/keycloak:26.7.3
+    profiles: [keycloak]
+    restart: unless-stopped
+    depends_on:
+      keycloak-setup: {condition: service_completed_successfully}
+      keycloak-rbac: {condition: service_completed_successfully}
+    command:
+      - --config-file=/opt/keycloak/data/import/keycloak.conf
+      - start
+      - --import-realm
+      - --https-key-store-file=/opt/keycloak/data/import/tls.p12
+    environment: {JAVA_OPTS_KC_HEAP: -Xmx512m}
+    ports: ["127.0.0.1:${KAPTAN_KEYCLOAK_PORT:-8443}:8443"]
+    # The image has no HTTP client.
+    healthcheck:
+      test: [CMD, bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/9000 && printf "GET /health/ready HTTP/1.0\r\n\r\n" >&3 && read -r _ status _ <&3 && [ "$$status" = 200 ]']
+      interval: 5s
+      start_period: 15m
+    volumes: [keycloak:/opt/keycloak/data, keycloak-setup:/opt/keycloak/data/import:ro]
+
+  keycloak-setup:
+    <<: *kaptan
+    restart: "no"
+    profiles: [keycloak]
+    depends_on: *after-pki
+    entrypoint: [sh, /opt/kaptan/image/compose/keycloak/setup]
+    command: [/keycloak, /single-sign-on, "${KAPTAN_PORT:-6443}", "${KAPTAN_KEYCLOAK_PORT:-8443}"]
+    volumes: [keycloak-setup:/keycloak, single-sign-on:/single-sign-on]
+
+  keycloak-rbac:
+    <<: *kaptan
+    restart: "no"
+    profiles: [keycloak]
+    depends_on:
+      ready: {condition: service_completed_successfully}
+    command: [dev.kaptan.cli.Main, await, --kubeconfig=/keys/kubeconfig, --server=https://gateway:6443, --apply=/opt/kaptan/image/compose/keycloak/rbac.yaml]
+    volumes: [admin-keys:/keys:ro]
+
   # docker compose --profile monitoring up --build -d --wait
   prometheus:
     image: prom/prometheus:v3.5.3
@@ -171,6 +214,9 @@ volumes:
   node-1-keys:
   network-keys:
   admin-keys:
+  single-sign-on:
+  keycloak-setup:
+  keycloak:
   monitoring-keys:
   prometheus:
   state:

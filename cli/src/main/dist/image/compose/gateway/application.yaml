@@ -1,3 +1,5 @@
+# The Keycloak profile writes this file.
+spring.config.import: optional:/single-sign-on/application.yaml
 kaptan:
   gateway:
     listen: 0.0.0.0:6443

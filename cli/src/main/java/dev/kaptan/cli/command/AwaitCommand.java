@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -37,6 +39,9 @@ public final class AwaitCommand implements Callable<Integer> {
     @Option(names = "--login", description = "Print how to sign in at the URL in the kubeconfig")
     private boolean login;
 
+    @Option(names = "--apply", description = "A file of objects to apply once the API is ready")
+    private @Nullable Path manifest;
+
     @Option(names = "--nodes", defaultValue = "0")
     private int nodes;
 
@@ -44,7 +49,7 @@ public final class AwaitCommand implements Callable<Integer> {
     private int seconds;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (kubeconfig == null) {
             throw new IllegalArgumentException("--kubeconfig is missing");
         }
@@ -57,6 +62,9 @@ public final class AwaitCommand implements Callable<Integer> {
                             null);
                 }
                 Thread.sleep(POLL_INTERVAL);
+            }
+            if (manifest != null) {
+                client.resourceList(Files.readString(manifest)).forceConflicts().serverSideApply();
             }
             if (login) {
                 printLogin(
