@@ -15,10 +15,27 @@ final class EncryptionKeyReceiver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeyReceiver.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
+    /** Each one waits for the store's request timeout. */
+    private static final int FIRST_ATTEMPTS = 15;
+
     private final Thread thread;
 
     EncryptionKeyReceiver(SharedEncryptionKeys keys, long member) {
         thread = Thread.ofVirtual().name("encryption-keys").start(() -> poll(keys, member));
+    }
+
+    /** Retries, because a member that has just joined may not reach the leader in time. */
+    static void receiveFirst(SharedEncryptionKeys keys, long member) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                keys.receive(member);
+                return;
+            } catch (StoreException e) {
+                if (attempt == FIRST_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private static void poll(SharedEncryptionKeys keys, long member) {

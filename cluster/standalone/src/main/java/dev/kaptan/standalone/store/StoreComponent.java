@@ -111,7 +111,7 @@ public final class StoreComponent implements Component {
         long member = running.getFirst().store().status().self().id();
         if (plane.joining()) {
             // The keys of the join command may predate a rotation. The API server starts later.
-            keys.receive(member);
+            EncryptionKeyReceiver.receiveFirst(keys, member);
         }
         stop.add(new EncryptionKeyReceiver(keys, member));
     }
