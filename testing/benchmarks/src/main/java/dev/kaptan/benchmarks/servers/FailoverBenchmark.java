@@ -18,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Disconnects the host of the store's leader, and measures when the other two serve again. */
 @Command(
@@ -34,8 +32,11 @@ public final class FailoverBenchmark implements Benchmark {
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(25);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** Enough for two seconds of writes that all hang. Later writes connect first. */
-    private static final int CONNECTIONS = 80;
+    /** Each write has its own connection, because it may hang. TLS handshakes come earlier. */
+    private static final int CONNECTIONS = 120;
+
+    /** The writes of the first two seconds. The others follow at ten times the interval. */
+    private static final int FREQUENT_WRITES = 80;
 
     /** Ratis keeps a former leader out of elections for ten seconds. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(10);
@@ -130,25 +131,20 @@ public final class FailoverBenchmark implements Benchmark {
             var retriedWrite = threads.submit(() -> retry(write, writer, loss));
             var retriedRead = threads.submit(() -> retry(read, reader, loss));
             var anyWrite = new CompletableFuture<Double>();
-            for (int i = 0; !anyWrite.isDone() && secondsSince(loss) < TIMEOUT.toSeconds(); i++) {
-                var connection =
-                        i < CONNECTIONS
-                                ? connections.get(i)
-                                : cleanups.own(others.get(i % 2).connect());
+            for (int i = 0; !anyWrite.isDone() && i < CONNECTIONS; i++) {
+                var connection = connections.get(i);
                 // A write that fails is followed by the next one.
                 var _ =
                         threads.submit(() -> {
                             write.send(connection);
                             return anyWrite.complete(secondsSince(loss));
                         });
-                Thread.sleep(WRITE_INTERVAL);
+                Thread.sleep(WRITE_INTERVAL.multipliedBy(i < FREQUENT_WRITES ? 1 : 10));
             }
             double retried = retriedWrite.get();
             return new Outage(
-                    Math.min(retried, anyWrite.get(0, TimeUnit.SECONDS)),
-                    retried,
-                    retriedRead.get());
-        } catch (ExecutionException | TimeoutException e) {
+                    Math.min(retried, anyWrite.getNow(retried)), retried, retriedRead.get());
+        } catch (ExecutionException e) {
             throw new IOException("the remaining hosts do not serve", e);
         } finally {
             hosts.setConnected(leader, true);
