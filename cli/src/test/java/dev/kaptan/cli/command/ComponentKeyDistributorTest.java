@@ -73,6 +73,7 @@ class ComponentKeyDistributorTest {
                         "scheduler",
                         "controller",
                         "agent",
+                        "keycloak-rbac",
                         "kubeconfig");
     }
 
