@@ -15,7 +15,8 @@ import java.util.TreeMap;
 
 class ComposeFilesTest {
 
-    private static final Set<String> ONE_SHOT_SERVICES = Set.of("pki", "ready", "kubeconfig");
+    private static final Set<String> ONE_SHOT_SERVICES =
+            Set.of("pki", "ready", "kubeconfig", "keycloak-setup", "keycloak-rbac");
 
     @ParameterizedTest
     @ValueSource(strings = {"docker-compose.yml", "cli/compose/postgres.yml"})
