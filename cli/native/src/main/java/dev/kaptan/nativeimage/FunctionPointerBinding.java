@@ -15,6 +15,8 @@ import org.graalvm.word.WordFactory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Calls the C library through function pointers. The variadic functions, {@code open} and {@code
@@ -27,6 +29,8 @@ final class FunctionPointerBinding implements CBinding {
 
     private static final String ERRNO =
             Platform.includedIn(Platform.DARWIN.class) ? "__error" : "__errno_location";
+
+    private static final Map<String, Long> ADDRESSES = new ConcurrentHashMap<>();
 
     private interface Function extends CFunctionPointer {
         @InvokeCFunctionPointer
@@ -48,12 +52,17 @@ final class FunctionPointerBinding implements CBinding {
     }
 
     private static Function find(String symbol) {
+        long address = ADDRESSES.computeIfAbsent(symbol, FunctionPointerBinding::lookUp);
+        return WordFactory.pointer(address);
+    }
+
+    private static long lookUp(String symbol) {
         try (var name = CTypeConversion.toCString(symbol)) {
             var function = dlsym(WordFactory.pointer(ALL_LIBRARIES), name.get());
             if (function.isNull()) {
                 throw new IllegalStateException("the C library has no function " + symbol);
             }
-            return function;
+            return function.rawValue();
         }
     }
 
@@ -83,8 +92,9 @@ final class FunctionPointerBinding implements CBinding {
         @Override
         public long invoke(CFunction function, long[] arguments) {
             var target = find(function.symbol());
+            var errnoLocation = find(ERRNO);
             // Nothing below blocks in Java, so a virtual thread keeps its carrier and its errno.
-            CIntPointer error = WordFactory.pointer(find(ERRNO).invoke(0, 0, 0, 0));
+            CIntPointer error = WordFactory.pointer(errnoLocation.invoke(0, 0, 0, 0));
             long result = target.invoke(arguments[0], arguments[1], arguments[2], arguments[3]);
             errno = error.read();
             return result;

@@ -43,7 +43,10 @@ public final class NativeMain {
             RuntimeOptions.set("PrintGC", launch.program() == LaunchArguments.Program.CLI);
         }
         VMRuntime.initialize(); // installs the signal handlers, once the options are set
-        CarrierStarvationGuard.start(new SchedulerCarriers());
+        if (launch.program() != LaunchArguments.Program.SUPERVISOR
+                && launch.program() != LaunchArguments.Program.ETCD) {
+            CarrierStarvationGuard.start(new SchedulerCarriers());
+        }
         var arguments = launch.arguments().toArray(String[]::new);
         switch (launch.program()) {
             case CLI -> Main.main(arguments);

@@ -210,7 +210,7 @@ public final class DeclaredReflection {
                 method ->
                         components.contains(method)
                                 || (type.isEnum() && method.getName().equals("values"))
-                                || has(method, "jackson.")
+                                || (has(method, "jackson.") && !has(method, "JsonIgnore"))
                                 || has(method, "picocli.")
                                 || (bean && isAccessor(method)));
         for (var field : type.getDeclaredFields()) {

@@ -68,6 +68,9 @@ class DeclaredReflectionTest {
                         "type\tio.fabric8.kubernetes.api.model.PodList",
                         "method\tio.fabric8.kubernetes.api.model.Container\tgetImage\t",
                         "proxy\tio.fabric8.kubernetes.client.dsl.MixedOperation")
-                .noneMatch(line -> line.contains("PodBuilder") || line.contains("model.Node\t"));
+                .noneMatch(line ->
+                        line.contains("Builder")
+                                || line.contains("\tedit\t")
+                                || line.contains("model.Node\t"));
     }
 }

@@ -32,7 +32,7 @@ public final class Recorder {
     /** The line of a process that runs code which the executable lacks. */
     static final String JVM_ONLY = "jvm-only";
 
-    /** Frames between the JDK's reflection and whoever asked for it. */
+    /** Frames between the JDK's reflection and its caller. */
     private static final String[] INTERMEDIARIES = {
         Recorder.class.getName(),
         "java.lang.Class",
