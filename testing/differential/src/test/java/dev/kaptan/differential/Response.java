@@ -20,6 +20,9 @@ public record Response(int code, List<String> warnings, JsonNode body) {
     /** Separates the messages of one field in an {@link #outcome}. */
     public static final String SEPARATOR = " | ";
 
+    private static final String ERROR_LIST = "errors:\n";
+    private static final String UNDECLARED = "field not declared in schema";
+
     public boolean isSuccess() {
         return code / 100 == 2;
     }
@@ -49,9 +52,22 @@ public record Response(int code, List<String> warnings, JsonNode body) {
         }
         messages.forEach((field, texts) ->
                 Json.ensureObject(outcome, "causes").put(field, String.join(SEPARATOR, texts)));
-        return outcome.put(
-                "message",
-                Json.text(body, "message").replaceFirst("(?s)(?<=\" is invalid): .*", ""));
+        var message = Json.text(body, "message").replaceFirst("(?s)(?<=\" is invalid): .*", "");
+        return outcome.put("message", withoutMapOrder(message));
+    }
+
+    /**
+     * Upstream checks an apply configuration in the random order of a Go map, and leaves a map at
+     * its first undeclared field. Only that error is then certain to be reported.
+     */
+    private static String withoutMapOrder(String message) {
+        var parts = message.split(ERROR_LIST, 2);
+        if (parts.length == 1) {
+            return message;
+        }
+        var errors = parts[1].lines().map(String::strip).sorted().toList();
+        var undeclared = errors.stream().filter(error -> error.endsWith(UNDECLARED)).toList();
+        return parts[0] + String.join(SEPARATOR, undeclared.isEmpty() ? errors : undeclared);
     }
 
     /** Like {@link #outcome}, but a failure has only its reason and the field of each cause. */

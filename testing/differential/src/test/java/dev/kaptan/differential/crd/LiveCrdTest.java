@@ -2,6 +2,7 @@ package dev.kaptan.differential.crd;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.differential.AcceptedDifferences;
+import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.KaptanControlPlane;
 import dev.kaptan.differential.Recordings;
 import dev.kaptan.differential.UpstreamControlPlane;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -29,6 +31,8 @@ import java.util.stream.Stream;
 /** Runs all cases on both servers. */
 @Tag("integration")
 class LiveCrdTest {
+
+    private static final int REPEATS = 5;
 
     @TempDir static Path directory;
     private static UpstreamControlPlane upstream;
@@ -77,6 +81,24 @@ class LiveCrdTest {
         if (!recording.isEmpty()) {
             Recordings.offer(suite.name().replace(' ', '/'), recording);
         }
-        AcceptedDifferences.requireExplained(suite.compare(cases, expected, actual.get()));
+        var differences = new ArrayList<Difference>();
+        for (int i = 0; i < cases.size(); i++) {
+            differences.addAll(compare(suite, cases.get(i), expected.get(i), actual.get().get(i)));
+        }
+        AcceptedDifferences.requireExplained(differences);
+    }
+
+    /**
+     * Some of upstream's responses depend on the random order of a Go map, so a case that differs
+     * is sent to it again. Kaptan must give one of its responses.
+     */
+    private static List<Difference> compare(
+            CrdSuite suite, CrdCase each, JsonNode expected, JsonNode actual) {
+        var found = suite.compare(List.of(each), List.of(expected), List.of(actual));
+        for (int i = 0; i < REPEATS && !AcceptedDifferences.unexplained(found).isEmpty(); i++) {
+            var again = each.run(upstream.client());
+            found = suite.compare(List.of(each), List.of(again), List.of(actual));
+        }
+        return found;
     }
 }
