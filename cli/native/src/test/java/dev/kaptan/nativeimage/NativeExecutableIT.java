@@ -68,7 +68,7 @@ class NativeExecutableIT {
                                 "KAPTAN_NO_AOT",
                                 "yes",
                                 "JAVA_HOME",
-                                System.getProperty("java.home")))
+                                program.equals(JVM) ? System.getProperty("java.home") : "/none"))
                 .run(TIMEOUT);
     }
 
@@ -97,7 +97,7 @@ class NativeExecutableIT {
     }
 
     @Test
-    void runsAClusterWithoutJava() throws IOException {
+    void everyProcessOfAClusterIsTheExecutable() throws IOException {
         assertThat(up(executable).orThrow()).contains("1 of 1 nodes ready");
         get("create deployment web --image=nginx --replicas=3");
         get("rollout status deployment/web");

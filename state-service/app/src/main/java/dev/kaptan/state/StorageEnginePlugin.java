@@ -39,7 +39,7 @@ public interface StorageEnginePlugin {
                 "engine",
                 "there is no engine '"
                         + name
-                        + "' on the class path; use ratis, or add the engine's jars (for"
+                        + "' on the class path; use ratis, or a JVM with the engine's jars (for"
                         + " postgresql, those in the postgresql directory next to lib)");
     }
 }
