@@ -23,6 +23,7 @@ import dev.kaptan.runtime.adapter.InspectionCache;
 import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
 import dev.kaptan.runtime.adapter.RecursiveReadOnlyCheck;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.adapter.SeccompProfileFiles;
 import dev.kaptan.runtime.cri.log.LogFiles;
 
 import org.jspecify.annotations.Nullable;

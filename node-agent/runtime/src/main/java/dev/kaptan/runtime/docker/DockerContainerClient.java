@@ -1,7 +1,9 @@
 package dev.kaptan.runtime.docker;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 
 import dev.kaptan.runtime.Container;
@@ -25,6 +27,7 @@ final class DockerContainerClient {
     private final DockerEngineClient engine;
     private final HostFeatureDetector features;
     private final DockerContainerConfigurer configurer;
+    private final PodmanContainerConfigurer podman = new PodmanContainerConfigurer();
     private final DockerContainerStarter starter;
     private final ContainerRemover remover;
     private final ContainerInspector<Container> inspections;
@@ -97,12 +100,19 @@ final class DockerContainerClient {
         configurer.fill(
                 command, sandboxId, new RuntimeLabels(sandbox.getConfig().getLabels()), spec);
         command.getHostConfig().withCgroupParent(sandbox.getHostConfig().getCgroupParent());
+        return engine.isPodman()
+                ? podman.create(command.getHostConfig(), sandboxId, spec, () -> send(command, spec))
+                : send(command, spec);
+    }
+
+    private String send(CreateContainerCmd command, ContainerSpec spec) {
         try {
             return command.exec().getId();
         } catch (NotFoundException e) {
             throw ContainerRuntimeException.of(
                     Kind.IMAGE_NOT_FOUND, DockerErrorMessages.message(e), e);
-        } catch (ConflictException e) {
+        } catch (ConflictException | InternalServerErrorException e) {
+            // Docker reports a name that is in use as a conflict, and Podman as its own error.
             if (!removeNeverStarted(command.getName(), spec)) {
                 throw e;
             }

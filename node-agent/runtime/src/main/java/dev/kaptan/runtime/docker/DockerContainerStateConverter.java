@@ -12,6 +12,8 @@ import java.util.Objects;
 
 /** Converts a Docker inspect response to a container state. */
 final class DockerContainerStateConverter {
+    private static final int START_FAILED = 128;
+
     private DockerContainerStateConverter() {}
 
     static ContainerState of(InspectContainerResponse container) {
@@ -58,13 +60,14 @@ final class DockerContainerStateConverter {
     private static ContainerState startFailed(InspectContainerResponse container) {
         var state = container.getState();
         Instant created = created(container);
+        int code = exitCode(state) == 0 ? START_FAILED : exitCode(state); // Podman records none
         return new ContainerState.Exited(
-                created, created, exitCode(state), ExitCause.START_FAILED, error(state));
+                created, created, code, ExitCause.START_FAILED, error(state));
     }
 
     private static int exitCode(InspectContainerResponse.ContainerState state) {
         Long code = state.getExitCodeLong();
-        return code == null ? 128 : code.intValue();
+        return code == null ? START_FAILED : code.intValue();
     }
 
     private static String error(InspectContainerResponse.ContainerState state) {

@@ -11,15 +11,24 @@ import dev.kaptan.runtime.http.EngineAddress;
 import dev.kaptan.runtime.http.EngineHttpClient;
 import dev.kaptan.runtime.http.EngineResponse;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The clients for a Docker engine: docker-java's commands, and plain HTTP where it has no suitable
  * command.
+ *
+ * @param podman whether the engine is Podman, once that is known
  */
-record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMapper json) {
+record DockerEngineClient(
+        DockerClient commands,
+        EngineHttpClient http,
+        ObjectMapper json,
+        AtomicReference<@Nullable Boolean> podman) {
 
     /**
      * The newest Docker API version to use, 1.51. It belongs to Docker 28.5, the newest that Debian
@@ -41,7 +50,20 @@ record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMa
         return new DockerEngineClient(
                 DockerClientImpl.getInstance(config, http),
                 http,
-                DockerClientConfig.getDefaultObjectMapper());
+                DockerClientConfig.getDefaultObjectMapper(),
+                new AtomicReference<>());
+    }
+
+    /** Returns whether Podman serves the API. See {@link PodmanContainerConfigurer}. */
+    boolean isPodman() {
+        var known = podman.get();
+        if (known == null) {
+            var version = http.call("GET", "/version", null);
+            DockerExceptionTranslator.check(ContainerRuntimeException.Kind.OTHER, version);
+            known = tree(version).findValuesAsText("Name").contains("Podman Engine");
+            podman.set(known);
+        }
+        return known;
     }
 
     JsonNode tree(EngineResponse engineResponse) {

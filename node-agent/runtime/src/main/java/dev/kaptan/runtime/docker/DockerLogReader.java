@@ -26,7 +26,6 @@ final class DockerLogReader {
     private static final int MARGIN = 16;
 
     private final DockerEngineClient engine;
-    private volatile @Nullable Boolean podman;
 
     DockerLogReader(DockerEngineClient engine) {
         this.engine = engine;
@@ -52,7 +51,7 @@ final class DockerLogReader {
     private void write(String id, boolean tty, DockerLogQuery query, LimitingLogSink sink)
             throws IOException {
         var lines = new LineJoiningLogSink(sink, query.timestamps());
-        if (isPodman()) {
+        if (engine.isPodman()) {
             writePodmanLog(id, query, lines);
         } else if (query.follow()) {
             follow(id, tty, query.from(tailStart(id, tty, query)), lines);
@@ -65,17 +64,6 @@ final class DockerLogReader {
                 DockerStreamDemultiplexer.copy(stream.in(), tty, sink);
             }
         }
-    }
-
-    private boolean isPodman() {
-        var known = podman;
-        if (known == null) {
-            var version = engine.http().call("GET", "/version", null);
-            DockerExceptionTranslator.check(Kind.OTHER, version);
-            known = engine.tree(version).findValuesAsText("Name").contains("Podman Engine");
-            podman = known;
-        }
-        return known;
     }
 
     /**

@@ -38,7 +38,7 @@ final class DockerRuntimeInfoReader {
                         Kind.OTHER, () -> engine.commands().versionCmd().exec());
         detector.detectInBackground();
         return new RuntimeInfo(
-                "docker",
+                engine.isPodman() ? "podman" : "docker",
                 text(version.getVersion()),
                 text(version.getApiVersion()) + ".0",
                 text(info.getOperatingSystem()),
@@ -58,9 +58,7 @@ final class DockerRuntimeInfoReader {
     /** The cgroups of a rootless engine are below its user's, where root must not manage them. */
     static CgroupDriver cgroupDriver(JsonNode info) {
         var directory = info.path("DockerRootDir").asText();
-        if (directory.isEmpty()
-                || !Files.isDirectory(Path.of(directory))
-                || info.path("SecurityOptions").toString().contains("name=rootless")) {
+        if (directory.isEmpty() || !Files.isDirectory(Path.of(directory)) || isRootless(info)) {
             return CgroupDriver.UNKNOWN;
         }
         return switch (info.path("CgroupDriver").asText()) {
@@ -68,6 +66,10 @@ final class DockerRuntimeInfoReader {
             case "systemd" -> CgroupDriver.SYSTEMD;
             default -> CgroupDriver.UNKNOWN;
         };
+    }
+
+    static boolean isRootless(JsonNode info) {
+        return info.path("SecurityOptions").toString().contains("name=rootless");
     }
 
     private Set<RuntimeFeature> features(Info info) {

@@ -9,6 +9,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
@@ -115,6 +116,10 @@ final class DockerSandboxClient {
     }
 
     String run(SandboxSpec spec) {
+        if (spec.runtimeHandler() != null && engine.isPodman()) {
+            PodmanContainerConfigurer.requireDefaultRuntime(
+                    spec.runtimeHandler(), DockerRuntimeHandlers.info(engine));
+        }
         for (int attempt = 1; ; attempt++) {
             NetworkAssignment networkAssignment = spec.hostNetwork() ? null : network.reserve();
             String id = create(spec, networkAssignment);
@@ -134,7 +139,8 @@ final class DockerSandboxClient {
 
     /** Returns whether the start failed because another container took the address. */
     private static boolean isAddressTaken(ContainerRuntimeException failure) {
-        return String.valueOf(failure.getMessage()).contains("Address already in use");
+        return String.valueOf(failure.getMessage())
+                .matches("(?s).*(Address already in use|is already allocated to container).*");
     }
 
     private String create(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
@@ -165,7 +171,11 @@ final class DockerSandboxClient {
 
     private String send(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         var command = engine.commands().createContainerCmd("");
-        return configurer.fill(command, spec, networkAssignment).exec().getId();
+        configurer.fill(command, spec, networkAssignment);
+        if (engine.isPodman()) { // it does not allow pings itself
+            command.getHostConfig().withSysctls(ContainerDefaults.sysctls(spec));
+        }
+        return command.exec().getId();
     }
 
     private void start(String id) {

@@ -31,7 +31,7 @@ final class DockerSecurityOptions {
                 .withSecurityOpts(options(security));
     }
 
-    private static List<String> options(SecurityContext security) {
+    static List<String> options(SecurityContext security) {
         var options = new ArrayList<String>();
         if (security.noNewPrivileges()) {
             options.add("no-new-privileges");

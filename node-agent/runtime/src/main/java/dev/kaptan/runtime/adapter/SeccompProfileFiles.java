@@ -1,4 +1,4 @@
-package dev.kaptan.runtime.cri;
+package dev.kaptan.runtime.adapter;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 
@@ -12,7 +12,7 @@ import java.util.function.Function;
 /**
  * Writes seccomp profiles to temporary files, which the engine reads while it creates a container.
  */
-final class SeccompProfileFiles {
+public final class SeccompProfileFiles {
 
     private final Path directory;
 
@@ -21,7 +21,7 @@ final class SeccompProfileFiles {
      *
      * @param directory a directory that the engine sees at the same path
      */
-    SeccompProfileFiles(Path directory) {
+    public SeccompProfileFiles(Path directory) {
         this.directory = directory;
     }
 
@@ -31,7 +31,7 @@ final class SeccompProfileFiles {
      *
      * @param profile as in {@link dev.kaptan.runtime.SecurityContext#seccompProfile()}
      */
-    <T> T withProfileFile(@Nullable String profile, Function<@Nullable Path, T> call) {
+    public <T> T withProfileFile(@Nullable String profile, Function<@Nullable Path, T> call) {
         if (profile == null || profile.equals("unconfined")) {
             return call.apply(null);
         }
