@@ -30,7 +30,7 @@ class HelmIT {
     private static final String NEXT_IMAGE = "kaptan:next";
 
     /** The node's address in {@code testing/upstream/run}. */
-    private static final String NODE = "203.0.113.1";
+    private static final String NODE = "10.87.0.1";
 
     @TempDir Path directory;
 
