@@ -182,11 +182,15 @@ record NftBaseChains(ProxySettings settings) {
                 open
                         ? ""
                         : DROP_EXTERNAL.formatted(FROM_POD, String.join(", ", settings.networks()));
-        return NAT.formatted(open ? "" : FROM_POD, PodHostPort.NODE_MASK)
-                + "chain external {\n%s}\n".formatted(external)
-                + FILTER
-                + RESTART.formatted(dropDnsRefusals())
-                + LOCALHOST.formatted(
-                        settings.bridgeAddress(), NftTableProbe.rule(settings.table()));
+        var chains =
+                NAT.formatted(open ? "" : FROM_POD, PodHostPort.NODE_MASK)
+                        + "chain external {\n%s}\n".formatted(external)
+                        + FILTER
+                        + RESTART.formatted(dropDnsRefusals())
+                        + LOCALHOST.formatted(
+                                settings.bridgeAddress(), NftTableProbe.rule(settings.table()));
+        return settings.rewritesPackets()
+                ? chains
+                : chains.replaceAll(".* ip [sd]addr set .*\\R", "");
     }
 }

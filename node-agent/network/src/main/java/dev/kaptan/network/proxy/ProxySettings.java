@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.linux.UserNamespace;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -16,6 +18,8 @@ import java.util.Set;
  * @param dns null if the host runs no DNS server for its Pods
  * @param externalTraffic whether new connections from interfaces other than the Pod bridge may
  *     reach Pods and Services
+ * @param rewritesPackets whether rules may set addresses without NAT, which recent kernels allow
+ *     only in the initial user namespace. Without that, ports are not served on 127.0.0.1
  */
 public record ProxySettings(
         String table,
@@ -24,7 +28,8 @@ public record ProxySettings(
         @Nullable String balancerNetwork,
         Set<String> nodes,
         @Nullable HostDns dns,
-        boolean externalTraffic) {
+        boolean externalTraffic,
+        boolean rewritesPackets) {
 
     /**
      * The host's DNS server, which serves its Pods when the cluster DNS Service has no endpoints.
@@ -44,6 +49,26 @@ public record ProxySettings(
             requireRange("balancerNetwork", balancerNetwork);
         }
         nodes = Set.copyOf(nodes);
+    }
+
+    /** Creates the settings for the user namespace of this process. */
+    public ProxySettings(
+            String table,
+            String podNetwork,
+            String serviceNetwork,
+            @Nullable String balancerNetwork,
+            Set<String> nodes,
+            @Nullable HostDns dns,
+            boolean externalTraffic) {
+        this(
+                table,
+                podNetwork,
+                serviceNetwork,
+                balancerNetwork,
+                nodes,
+                dns,
+                externalTraffic,
+                UserNamespace.isInitial());
     }
 
     /**

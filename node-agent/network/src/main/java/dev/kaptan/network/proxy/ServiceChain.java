@@ -12,8 +12,11 @@ import java.util.stream.Stream;
  * @param frontendType how the Service is addressed
  * @param slots the number of endpoints to choose from
  * @param affinity the session affinity timeout in seconds, or 0 for none
+ * @param alias whether it serves an external or load balancer IP with the endpoint entries of the
+ *     cluster IP
  */
-record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int affinity)
+record ServiceChain(
+        TrafficKind kind, FrontendType frontendType, int slots, int affinity, boolean alias)
         implements NftChain {
 
     enum TrafficKind {
@@ -114,16 +117,7 @@ record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int 
 
     @Override
     public List<String> rules() {
-        return isAlias() ? rules(TO_CLUSTER_ADDRESS, selectionRules()) : selectionRules();
-    }
-
-    /**
-     * Returns whether this chain serves an external or load balancer IP, which reuses the endpoint
-     * entries of the cluster IP.
-     */
-    boolean isAlias() {
-        return frontendType == FrontendType.ADDRESS
-                && (kind == TrafficKind.EXTERNAL || kind == TrafficKind.PRESERVING);
+        return alias ? rules(TO_CLUSTER_ADDRESS, selectionRules()) : selectionRules();
     }
 
     private List<String> selectionRules() {

@@ -44,13 +44,18 @@ final class ServiceFrontendPlanner {
     private void shareEndpoints() {
         var anywhere = port.usable();
         if (anywhere.isEmpty()
+                || !port.aliased()
                 || (port.externalAddresses().isEmpty() && port.balancerAddresses().isEmpty())) {
             return;
         }
         if (port.internalLocal()) {
             addEndpoints(
                     new ServiceChain(
-                            TrafficKind.CLUSTER, frontendType, anywhere.size(), port.affinity()),
+                            TrafficKind.CLUSTER,
+                            frontendType,
+                            anywhere.size(),
+                            port.affinity(),
+                            false),
                     anywhere);
         }
         if (port.externalLocal()) {
@@ -96,7 +101,7 @@ final class ServiceFrontendPlanner {
             route("services", kind, port.usableLocal());
         } else {
             route("services", kind, anywhere);
-            if (kind == TrafficKind.PRESERVING && frontendType == FrontendType.NODE_PORT) {
+            if (kind == TrafficKind.PRESERVING && !isAlias(kind)) {
                 route("outside", TrafficKind.OUTSIDE, port.usableLocal());
             }
         }
@@ -112,18 +117,26 @@ final class ServiceFrontendPlanner {
             elements.add(new NftElement(frontendType.set(map), key, "drop"));
             return;
         }
-        var chain = new ServiceChain(kind, frontendType, endpoints.size(), port.affinity());
+        var chain =
+                new ServiceChain(
+                        kind, frontendType, endpoints.size(), port.affinity(), isAlias(kind));
         chains.add(chain);
         elements.add(new NftElement(frontendType.set(map), key, "goto " + chain.name()));
         if (port.affinity() > 0) {
             chains.add(chain.sticky());
         }
-        if (chain.isAlias()) {
+        if (chain.alias()) {
             elements.add(
                     new NftElement(ServiceChain.ALIASES, key, port.clusterAddresses().getFirst()));
         } else {
             addEndpoints(chain, endpoints);
         }
+    }
+
+    private boolean isAlias(TrafficKind kind) {
+        return port.aliased()
+                && frontendType == FrontendType.ADDRESS
+                && (kind == TrafficKind.EXTERNAL || kind == TrafficKind.PRESERVING);
     }
 
     /** Adds the endpoints to the maps that the chain reads. */

@@ -15,6 +15,7 @@ import java.util.List;
  * @param externalLocal {@code externalTrafficPolicy: Local}
  * @param affinity the {@code sessionAffinity: ClientIP} timeout in seconds, or 0 for none
  * @param usable the endpoints for cluster-wide traffic
+ * @param aliased whether its other addresses share the endpoint entries of the cluster IP
  */
 record ServicePortInfo(
         String protocol,
@@ -28,7 +29,8 @@ record ServicePortInfo(
         boolean externalLocal,
         int affinity,
         List<ProxyEndpoint> endpoints,
-        List<ProxyEndpoint> usable) {
+        List<ProxyEndpoint> usable,
+        boolean aliased) {
 
     ServicePortInfo {
         clusterAddresses = List.copyOf(clusterAddresses);

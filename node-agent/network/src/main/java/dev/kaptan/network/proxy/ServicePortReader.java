@@ -121,8 +121,8 @@ final class ServicePortReader {
                             affinity(spec),
                             all,
                             ProxyEndpoint.usable(
-                                    all.stream()
-                                            .filter(each -> each.preferred() || !each.ready()))));
+                                    all.stream().filter(each -> each.preferred() || !each.ready())),
+                            settings.rewritesPackets()));
         }
         if (truncated.get()) {
             warnings.accept(limits.tooManyEndpoints());

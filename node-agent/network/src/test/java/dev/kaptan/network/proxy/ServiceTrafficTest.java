@@ -2,9 +2,12 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +23,8 @@ import java.util.concurrent.Executors;
 
 /** Real packets between network namespaces get the same results as recorded from kube-proxy. */
 @RequiresNetworkNamespaces
+@ParameterizedClass(name = "rewrites packets: {0}")
+@ValueSource(booleans = {true, false})
 class ServiceTrafficTest {
 
     private static final Set<String> SECTIONS =
@@ -42,8 +47,10 @@ class ServiceTrafficTest {
     private static TestNetwork testNetwork;
     private static final Map<String, ServiceScenario> SCENARIOS = new HashMap<>();
 
-    @BeforeAll
-    static void setUp() throws Exception {
+    @Parameter boolean rewritesPackets;
+
+    @BeforeParameterizedClassInvocation
+    static void setUp(boolean rewritesPackets) throws Exception {
         testNetwork = new TestNetwork();
         var settings =
                 new ProxySettings(
@@ -53,7 +60,8 @@ class ServiceTrafficTest {
                         null,
                         Set.of("node"),
                         null,
-                        true);
+                        true,
+                        rewritesPackets);
         var ports = new ServicePortReader(settings, () -> "");
         var book = new DesiredNftRules();
         for (var row : RecordedTrafficRow.all()) {
@@ -80,7 +88,7 @@ class ServiceTrafficTest {
         });
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void tearDown() throws Exception {
         testNetwork.close();
     }
@@ -91,8 +99,9 @@ class ServiceTrafficTest {
         var rows =
                 RecordedTrafficRow.all().stream()
                         .filter(row -> SECTIONS.contains(row.section()))
+                        .filter(row -> rewritesPackets || !row.to().endsWith("127.0.0.1"))
                         .toList();
-        assertThat(rows).hasSizeGreaterThan(900);
+        assertThat(rows).hasSizeGreaterThan(rewritesPackets ? 900 : 800);
         var mixed = new ArrayList<>(rows); // the kernel rate-limits rejections
         Collections.shuffle(mixed, new Random(1));
         try (var threads = Executors.newFixedThreadPool(100)) {

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.adapter;
 
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.SandboxSpec;
 
 import java.io.IOException;
@@ -72,7 +73,7 @@ public final class ContainerDefaults {
         var sysctls = new HashMap<String, String>(spec.hostNetwork() ? Map.of() : SYSCTLS);
         sysctls.keySet()
                 .removeIf(name -> !Files.exists(Path.of("/proc/sys", name.replace('.', '/'))));
-        if (spec.userNamespace() || !mapsAllGroups()) {
+        if (spec.userNamespace() || !UserNamespace.isInitial()) {
             sysctls.remove(PING_GROUPS); // the kernel rejects IDs that are not mapped
         }
         if (spec.sysctls().containsKey("net.ipv6.conf.all.disable_ipv6")) {
@@ -80,14 +81,5 @@ public final class ContainerDefaults {
         }
         sysctls.putAll(spec.sysctls());
         return sysctls;
-    }
-
-    /** Returns false inside a user namespace, as in an unprivileged system container. */
-    private static boolean mapsAllGroups() {
-        try {
-            return Files.readString(Path.of("/proc/self/gid_map")).contains("4294967295");
-        } catch (IOException noUserNamespaces) {
-            return true;
-        }
     }
 }
