@@ -3,10 +3,17 @@ package dev.kaptan.runtime.cri;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.kaptan.cri.api.Cri;
+import dev.kaptan.cri.api.Cri.RuntimeConfigRequest;
+import dev.kaptan.cri.api.Cri.RuntimeConfigResponse;
 import dev.kaptan.cri.api.Cri.StatusRequest;
+import dev.kaptan.cri.api.RuntimeServiceGrpc.RuntimeServiceBlockingStub;
 import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +39,7 @@ record CriCgroupParent(CriClient criClient, @Nullable String configured) {
         return driver(handler) == CgroupDriver.SYSTEMD ? "/kubepods.slice" : "";
     }
 
-    /** Reads the driver from containerd's configuration. That of other engines is unknown. */
+    /** Reads the driver from containerd's configuration, or asks another engine for it. */
     CgroupDriver driver(String handler) {
         if (configured != null) {
             return CgroupDriver.CGROUPFS;
@@ -44,7 +51,7 @@ record CriCgroupParent(CriClient criClient, @Nullable String configured) {
             var containerd =
                     JSON.readTree(status.getInfoOrDefault("config", "{}")).path("containerd");
             if (containerd.isMissingNode()) {
-                return CgroupDriver.UNKNOWN;
+                return reportedDriver();
             }
             var name = handler.isEmpty() ? containerd.path("defaultRuntimeName").asText() : handler;
             return containerd.path("runtimes").path(name).at("/options/SystemdCgroup").asBoolean()
@@ -53,6 +60,28 @@ record CriCgroupParent(CriClient criClient, @Nullable String configured) {
         } catch (JsonProcessingException e) {
             throw ContainerRuntimeException.of(
                     Kind.CREATE, "the engine's configuration is not valid JSON", e);
+        }
+    }
+
+    /** KEP-4033, which CRI-O implements since 1.28. */
+    private CgroupDriver reportedDriver() {
+        var config = criClient.runtime(Kind.CREATE, CriCgroupParent::runtimeConfig);
+        if (!config.hasLinux()) {
+            return CgroupDriver.UNKNOWN;
+        }
+        return config.getLinux().getCgroupDriver() == Cri.CgroupDriver.SYSTEMD
+                ? CgroupDriver.SYSTEMD
+                : CgroupDriver.CGROUPFS;
+    }
+
+    private static RuntimeConfigResponse runtimeConfig(RuntimeServiceBlockingStub cri) {
+        try {
+            return cri.runtimeConfig(RuntimeConfigRequest.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return RuntimeConfigResponse.getDefaultInstance();
         }
     }
 }

@@ -4,7 +4,6 @@ import dev.kaptan.cri.api.Cri.CDIDevice;
 import dev.kaptan.cri.api.Cri.ContainerConfig;
 import dev.kaptan.cri.api.Cri.ContainerMetadata;
 import dev.kaptan.cri.api.Cri.ContainerStatus;
-import dev.kaptan.cri.api.Cri.ImageSpec;
 import dev.kaptan.cri.api.Cri.KeyValue;
 import dev.kaptan.cri.api.Cri.LinuxContainerConfig;
 import dev.kaptan.cri.api.Cri.LinuxContainerResources;
@@ -65,7 +64,9 @@ final class CriContainerConfigFactory {
                                 ContainerMetadata.newBuilder()
                                         .setName(spec.name())
                                         .setAttempt(spec.attempt()))
-                        .setImage(ImageSpec.newBuilder().setImage(spec.imageId()))
+                        .setImage(
+                                CriImageClient.spec(spec.imageId()).toBuilder()
+                                        .setUserSpecifiedImage(spec.imageReference()))
                         .putAllLabels(RuntimeLabels.of(node, sandboxId, spec))
                         .putAnnotations(PRIVILEGED, Boolean.toString(spec.security().privileged()))
                         .setLogPath(LogFiles.path(spec.name(), spec.attempt()))

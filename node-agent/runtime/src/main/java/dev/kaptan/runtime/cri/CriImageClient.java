@@ -51,8 +51,10 @@ final class CriImageClient {
         return reference.matches("[0-9a-f]{64}") ? "sha256:" + reference : reference;
     }
 
-    private static ImageSpec spec(String reference) {
-        return ImageSpec.newBuilder().setImage(reference).build();
+    /** CRI-O takes an ID with its {@code sha256:} prefix for a repository and a tag. */
+    static ImageSpec spec(String reference) {
+        var image = reference.replaceFirst("^sha256:(?=[0-9a-f]{64}$)", "");
+        return ImageSpec.newBuilder().setImage(image).build();
     }
 
     List<Image> list() {
@@ -184,7 +186,9 @@ final class CriImageClient {
                 .runtime(Kind.OTHER, cri -> cri.listContainers(everything))
                 .getContainersList()
                 .stream()
-                .map(container -> id(container.getImageRef()))
+                .map(found ->
+                        found.getImageId().isEmpty() ? found.getImageRef() : found.getImageId())
+                .map(CriImageClient::id)
                 .collect(Collectors.toSet());
     }
 
