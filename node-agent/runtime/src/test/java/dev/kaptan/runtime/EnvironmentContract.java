@@ -36,6 +36,11 @@ public abstract class EnvironmentContract {
 
     protected abstract NodeUnderTest node();
 
+    /** Returns the mask of Docker and containerd. Kubernetes leaves it to the engine. */
+    protected String defaultCapabilities() {
+        return "00000000a80425fb";
+    }
+
     @BeforeEach
     final void open() {
         node = node();
@@ -98,7 +103,9 @@ public abstract class EnvironmentContract {
                 .isEqualTo(
                         "Umask:\t0022\n"
                                 + "CapInh:\t0000000000000000\n"
-                                + "CapEff:\t00000000a80425fb\n"
+                                + "CapEff:\t"
+                                + defaultCapabilities()
+                                + "\n"
                                 + "Seccomp:\t2\n");
         assertThat(sh(id, "env").lines())
                 .contains("HOSTNAME=web", "HOME=/root")
@@ -158,7 +165,7 @@ public abstract class EnvironmentContract {
         }
     }
 
-    ContainerSpec forever() {
+    protected final ContainerSpec forever() {
         return named("main");
     }
 
@@ -172,7 +179,7 @@ public abstract class EnvironmentContract {
                 : runtime.sandboxes().getFirst().id();
     }
 
-    String running(ContainerSpec spec) {
+    protected final String running(ContainerSpec spec) {
         return start(sandbox(), spec);
     }
 

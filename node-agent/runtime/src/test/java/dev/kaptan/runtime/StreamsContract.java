@@ -123,7 +123,14 @@ public abstract class StreamsContract {
             assertThat(text(session.stdout())).isEmpty();
             assertThat(session.awaitExit()).isZero();
         }
-        assertThat(runtime.container(id).state()).isInstanceOf(ContainerState.Running.class);
+        if (keepsInputOpen()) {
+            assertThat(runtime.container(id).state()).isInstanceOf(ContainerState.Running.class);
+        }
+    }
+
+    /** Returns whether a container's input can stay open after that of an attach has ended. */
+    protected boolean keepsInputOpen() {
+        return true;
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.kaptan.runtime.cgroup;
 
 import static dev.kaptan.runtime.cgroup.CgroupLimits.format;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -17,6 +19,8 @@ import java.util.List;
  * privileges.
  */
 record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTree {
+    private static final String PODMAN_MONITORS = "conmon";
+
     private static final List<String> CONTROLLERS = List.of("cpu", "memory", "pids");
     private static final String SUBTREE_CONTROL = "cgroup.subtree_control";
 
@@ -168,9 +172,25 @@ record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTre
 
     private static void removeTree(Path directory) throws IOException {
         for (var child : CgroupMounts.subdirectories(directory)) {
-            removeTree(child);
+            if (!child.endsWith(PODMAN_MONITORS)) {
+                removeTree(child);
+            }
         }
+        removeMonitors(directory.resolve(PODMAN_MONITORS));
         Files.deleteIfExists(directory);
+    }
+
+    /** Podman keeps the monitor of an exec for five minutes, also after its container is gone. */
+    private static void removeMonitors(Path cgroup) throws IOException {
+        if (Files.isDirectory(cgroup)) {
+            for (var pid : Files.readAllLines(cgroup.resolve("cgroup.procs"))) {
+                ProcessHandle.of(Long.parseLong(pid))
+                        .filter(monitor -> monitor.pid() > 0 && monitor.destroyForcibly())
+                        .ifPresent(killed ->
+                                killed.onExit().completeOnTimeout(killed, 2, SECONDS).join());
+            }
+            Files.deleteIfExists(cgroup);
+        }
     }
 
     private void withDelegation(CgroupName name, Change change) throws IOException {

@@ -29,6 +29,13 @@ final class ContainerRemover {
 
     /** Removes the container with its anonymous volumes and its log. */
     void remove(String id) {
+        if (engine.isPodman()) {
+            // Its Docker API waits ten seconds, and keeps a container whose namespaces others use.
+            var target =
+                    "/libpod/containers/" + id + "?force=1&timeout=0&depend=1&volumes=1&ignore=1";
+            DockerExceptionTranslator.check(Kind.OTHER, engine.http().call("DELETE", target, null));
+            return;
+        }
         DockerExceptionTranslator.translated(
                 Kind.OTHER,
                 () -> {

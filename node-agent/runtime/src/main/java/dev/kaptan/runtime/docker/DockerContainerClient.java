@@ -101,7 +101,7 @@ final class DockerContainerClient {
                 command, sandboxId, new RuntimeLabels(sandbox.getConfig().getLabels()), spec);
         command.getHostConfig().withCgroupParent(sandbox.getHostConfig().getCgroupParent());
         return engine.isPodman()
-                ? podman.create(command.getHostConfig(), sandboxId, spec, () -> send(command, spec))
+                ? podman.create(command, sandbox, spec, () -> send(command, spec))
                 : send(command, spec);
     }
 

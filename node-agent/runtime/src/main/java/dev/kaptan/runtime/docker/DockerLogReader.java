@@ -4,15 +4,18 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.adapter.LogFilters.LimitingLogSink;
 import dev.kaptan.runtime.adapter.LogFilters.StopCopyException;
+import dev.kaptan.runtime.cri.log.LogReader;
 import dev.kaptan.runtime.http.EngineStream;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
 
@@ -36,6 +39,10 @@ final class DockerLogReader {
         if (container == null) {
             throw ContainerRuntimeException.notFound(containerId);
         }
+        if (engine.isPodman()) {
+            readFile(container, options, sink);
+            return;
+        }
         boolean tty = Boolean.TRUE.equals(container.getConfig().getTty());
         Long limit = options.limitBytes();
         var logSink = new LimitingLogSink(sink, limit == null ? Long.MAX_VALUE : limit);
@@ -51,9 +58,7 @@ final class DockerLogReader {
     private void write(String id, boolean tty, DockerLogQuery query, LimitingLogSink sink)
             throws IOException {
         var lines = new LineJoiningLogSink(sink, query.timestamps());
-        if (engine.isPodman()) {
-            writePodmanLog(id, query, lines);
-        } else if (query.follow()) {
+        if (query.follow()) {
             follow(id, tty, query.from(tailStart(id, tty, query)), lines);
         } else if (query.tail() != null) {
             tail(id, tty, query, lines);
@@ -67,25 +72,26 @@ final class DockerLogReader {
     }
 
     /**
-     * Podman's timestamps are whole seconds, so they do not identify a message, and its {@code
-     * tail} mixes up long lines. One read therefore counts the lines, and a second skips them.
+     * Podman writes the CRI's format. Its API skips lines of a followed log when the container
+     * exits, and its {@code tail} mixes up long lines.
      */
-    private void writePodmanLog(String id, DockerLogQuery query, LogSink sink) throws IOException {
-        var all = query.from(query.since());
-        Long tail = query.tail();
-        var counter = new LineSkippingLogSink(sink, Long.MAX_VALUE);
-        if (tail != null) {
-            copyPodmanLog(id, all.withoutFollowing(), counter);
+    private void readFile(InspectContainerResponse container, LogOptions options, LogSink sink)
+            throws InterruptedException {
+        try {
+            LogReader.copy(
+                    Path.of(container.getLogPath()), options, sink, () -> runs(container.getId()));
+        } catch (IOException e) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.OTHER,
+                    "cannot read the log, for which the agent must be Podman's user: " + e,
+                    e);
         }
-        copyPodmanLog(
-                id, all, new LineSkippingLogSink(sink, tail == null ? 0 : counter.lines() - tail));
     }
 
-    /** Uses Podman's own endpoint, which frames the messages of a terminal too. */
-    private void copyPodmanLog(String id, DockerLogQuery query, LogSink sink) throws IOException {
-        try (EngineStream stream = open("/libpod" + query.withTimestamps().target(id))) {
-            DockerStreamDemultiplexer.copy(stream.in(), false, sink);
-        }
+    private boolean runs(String id) {
+        var found = ContainerInspector.find(engine, id);
+        return found != null
+                && !(DockerContainerStateConverter.of(found) instanceof ContainerState.Exited);
     }
 
     /**

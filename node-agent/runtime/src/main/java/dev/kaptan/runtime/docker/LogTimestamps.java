@@ -22,7 +22,6 @@ final class LogTimestamps {
         return Instant.parse(new String(message, 0, LENGTH - 1, StandardCharsets.US_ASCII));
     }
 
-    /** Also accepts Podman's shorter timestamps. */
     static byte[] stripTimestamp(byte[] message) {
         int space = 0;
         while (space < message.length - 1 && message[space] != ' ') {

@@ -1,7 +1,8 @@
 package dev.kaptan.runtime.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
@@ -40,10 +41,20 @@ final class PodmanContainerConfigurer {
     }
 
     /** Changes the request, and returns what {@code send} returns for it. */
-    String create(HostConfig config, String sandboxId, ContainerSpec spec, Supplier<String> send) {
+    String create(
+            CreateContainerCmd command,
+            InspectContainerResponse sandbox,
+            ContainerSpec spec,
+            Supplier<String> send) {
         spec.mounts().forEach(PodmanContainerConfigurer::check);
         // Docker takes the host name from the network's container, and limits no processes.
-        config.withUtSMode("container:" + sandboxId).withPidsLimit(-1L);
+        var config =
+                command.getHostConfig()
+                        .withUtSMode("container:" + sandbox.getId())
+                        .withPidsLimit(-1L);
+        var environment = new ArrayList<>(List.of("HOSTNAME=" + sandbox.getConfig().getHostName()));
+        environment.addAll(List.of(command.getEnv())); // the last value of a name counts
+        command.withEnv(environment);
         var options = new ArrayList<>(DockerSecurityOptions.options(spec.security()));
         options.add("label=disable"); // as on the other engines; volumes have no SELinux labels
         return profiles.withProfileFile(

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @NeedsNewestEngines
 class Docker28IsolationIT extends IsolationContract {
 
-    private static TestDockerd dockerd;
+    private static TestDockerEngine dockerd;
 
     @RegisterExtension
-    static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
+    static final BeforeAllCallback START = context -> dockerd = TestDockerEngine.docker(context);
 
     @Override
     protected NodeUnderTest node() {

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @NeedsNewestEngines
 class Docker28RuntimeIT extends ContainerRuntimeContract {
 
-    private static TestDockerd dockerd;
+    private static TestDockerEngine dockerd;
 
     @RegisterExtension
-    static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
+    static final BeforeAllCallback START = context -> dockerd = TestDockerEngine.docker(context);
 
     private DockerTestNode node;
 

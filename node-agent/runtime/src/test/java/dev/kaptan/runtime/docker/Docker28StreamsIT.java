@@ -12,10 +12,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("robustness")
 class Docker28StreamsIT extends StreamsContract {
 
-    private static TestDockerd dockerd;
+    private static TestDockerEngine dockerd;
 
     @RegisterExtension
-    static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
+    static final BeforeAllCallback START = context -> dockerd = TestDockerEngine.docker(context);
 
     @Override
     protected NodeUnderTest node() {

@@ -12,7 +12,6 @@ import dev.kaptan.runtime.http.EngineAddress;
 import org.junit.jupiter.api.Assumptions;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -107,20 +106,12 @@ public final class DockerTestNode implements NodeUnderTest {
         return runtime;
     }
 
-    /**
-     * Removes sandboxes last, because Podman keeps them while other containers use their network.
-     */
     void removeContainersOf(String nodeName) {
-        engine
-                .commands()
+        engine.commands()
                 .listContainersCmd()
                 .withShowAll(true)
                 .withLabelFilter(Map.of(RuntimeLabels.NODE, nodeName))
                 .exec()
-                .stream()
-                .sorted(
-                        Comparator.comparing(found ->
-                                "podsandbox".equals(found.getLabels().get(RuntimeLabels.TYPE))))
                 .forEach(container -> new ContainerRemover(engine).remove(container.getId()));
     }
 
