@@ -10,6 +10,7 @@ import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.join.CaCertHash;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.join.ControlPlaneJoinData;
@@ -168,6 +169,7 @@ public final class JoinCommand implements Callable<Integer> {
                             + " token create");
         }
         var name = host.nodeName();
+        DataDirectoryMarker.claimExisting(dataDirectory);
         requireNotJoined(dataDirectory);
         var version =
                 new TokenDiscovery(address(server), known, new CaCertHash(hash)).serverVersion();
