@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.cri;
 
 import dev.kaptan.cri.api.Cri.HugepageLimit;
+import dev.kaptan.runtime.cgroup.CgroupTree;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +20,23 @@ final class HugePageLimits {
 
     /**
      * Returns a limit for every page size of the host, because a size without one would be
-     * unlimited.
+     * unlimited. Without the cgroup controller, some engines fail for any limit, so a container
+     * that requests no huge pages gets none.
      *
      * @param requested bytes by page size
      */
     static List<HugepageLimit> of(Map<Long, Long> requested) {
-        return of(requested, SIZES);
+        return requested.isEmpty() && !hasController(CgroupTree.MOUNT_POINT)
+                ? List.of()
+                : of(requested, SIZES);
+    }
+
+    static boolean hasController(Path cgroups) {
+        try {
+            return Files.readString(cgroups.resolve("cgroup.controllers")).contains("hugetlb");
+        } catch (IOException version1) {
+            return Files.exists(cgroups.resolve("hugetlb/cgroup.procs"));
+        }
     }
 
     static List<HugepageLimit> of(Map<Long, Long> requested, Path sizes) {

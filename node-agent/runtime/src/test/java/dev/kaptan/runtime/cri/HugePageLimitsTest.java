@@ -23,4 +23,17 @@ class HugePageLimitsTest {
                 .containsExactlyInAnyOrder("2MB=8388608", "1GB=0", "64KB=0");
         assertThat(HugePageLimits.of(Map.of(), host.resolve("none"))).isEmpty();
     }
+
+    @Test
+    void findsTheControllerOnBothCgroupVersions(@TempDir Path cgroups) throws IOException {
+        var hierarchy = Files.createDirectory(cgroups.resolve("hugetlb"));
+        assertThat(HugePageLimits.hasController(cgroups)).isFalse();
+        Files.createFile(hierarchy.resolve("cgroup.procs"));
+        assertThat(HugePageLimits.hasController(cgroups)).isTrue();
+
+        Files.writeString(cgroups.resolve("cgroup.controllers"), "cpu memory pids\n");
+        assertThat(HugePageLimits.hasController(cgroups)).isFalse();
+        Files.writeString(cgroups.resolve("cgroup.controllers"), "cpu hugetlb\n");
+        assertThat(HugePageLimits.hasController(cgroups)).isTrue();
+    }
 }
