@@ -172,8 +172,10 @@ final class DockerSandboxClient {
     private String send(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         var command = engine.commands().createContainerCmd("");
         configurer.fill(command, spec, networkAssignment);
-        if (engine.isPodman()) { // it does not allow pings itself
-            command.getHostConfig().withSysctls(ContainerDefaults.sysctls(spec));
+        if (engine.isPodman()) { // it allows no pings, and its /dev/shm is smaller
+            command.getHostConfig()
+                    .withSysctls(ContainerDefaults.sysctls(spec))
+                    .withShmSize(spec.hostIpc() ? null : 64L << 20);
         }
         return command.exec().getId();
     }
