@@ -11,6 +11,7 @@ import dev.kaptan.exploration.gateway.OpenWatches;
 import dev.kaptan.exploration.gateway.RequestInterceptor;
 import dev.kaptan.exploration.gateway.ResponseLostException;
 import dev.kaptan.exploration.state.GeneratedNames;
+import dev.kaptan.exploration.timeline.RecordingStore;
 import dev.kaptan.exploration.timeline.Timeline;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
@@ -34,13 +35,11 @@ import java.util.stream.Stream;
 /** Lists an operator's writes, and injects one fault at one of them. Thread-safe. */
 public final class WriteFaultInjector implements RequestInterceptor {
 
-    private static final String TOUCH =
-            "{\"metadata\":{\"annotations\":{\"kaptan.dev/conflict\":%s}}}";
-
     /** The longest time for which a cache is stale, in quiet periods. */
     private static final int MAX_STALE_PERIODS = 20;
 
     private final ClusterGateway gateway;
+    private final RecordingStore store;
     private final Timeline timeline;
     private final GeneratedNames names;
     private final Effects effects;
@@ -79,6 +78,7 @@ public final class WriteFaultInjector implements RequestInterceptor {
             @Nullable Fault fault,
             Duration quietPeriod) {
         gateway = cluster.gateway();
+        store = cluster.store();
         timeline = cluster.timeline();
         this.names = names;
         this.effects = effects;
@@ -258,7 +258,8 @@ public final class WriteFaultInjector implements RequestInterceptor {
     }
 
     /**
-     * Changes the object and changes it back, so that the conflict and its watch events are real.
+     * Gives the object a new resourceVersion, so that the conflict and its watch event are real. No
+     * field changes, because an operator may copy it to its other objects.
      */
     private void touch(RequestInfo info) {
         var path =
@@ -266,12 +267,9 @@ public final class WriteFaultInjector implements RequestInterceptor {
                         ? info.path()
                         : info.path().substring(0, info.path().lastIndexOf('/'));
         try {
-            for (var value : List.of("\"true\"", "null")) {
-                gateway.send("PATCH", path, "application/merge-patch+json", TOUCH.formatted(value));
-            }
-        } catch (ApiException rejected) {
-            timeline.note(
-                    Caller.OPERATOR, "the conflicting write failed: " + rejected.getMessage());
+            store.rewrite(Json.text(gateway.get(path), "metadata", "uid"));
+        } catch (ApiException absent) {
+            timeline.note(Caller.OPERATOR, "the conflicting write failed: " + absent.getMessage());
         }
     }
 

@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.RequestDecorator;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.timeline.Author;
 import dev.kaptan.exploration.timeline.RecordingStore;
@@ -12,7 +13,11 @@ import dev.kaptan.exploration.timeline.Timeline;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
+
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -172,6 +177,22 @@ public final class ClusterGateway {
     public ApiResponse call(String client, ApiRequest request) {
         preparation.accept(request);
         return send(client, request);
+    }
+
+    /**
+     * Returns the JSON document at a path.
+     *
+     * @throws ApiException if the request fails
+     */
+    public JsonNode get(String path) {
+        var request = InMemoryApiServer.request("GET", path, QueryParameters.NONE, "", "");
+        var body = new ByteArrayOutputStream();
+        try {
+            ((ApiResponse.Document) call("kaptan", request)).content().writeTo(body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Json.parse(body.toByteArray());
     }
 
     private ApiResponse send(String client, ApiRequest request) {

@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.run;
 
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
@@ -11,9 +10,6 @@ import dev.kaptan.exploration.gateway.ClusterGateway;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -91,17 +87,13 @@ public final class UserClient {
 
     /** Returns a kind's entry in discovery, if it is served. */
     public Optional<ObjectNode> resource(String apiVersion, String kind) {
-        var body = new ByteArrayOutputStream();
+        JsonNode discovery;
         try {
-            ((ApiResponse.Document) call("GET", root(apiVersion), QueryParameters.NONE, "", ""))
-                    .content()
-                    .writeTo(body);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            discovery = gateway.get(root(apiVersion));
         } catch (ApiException notServed) {
             return Optional.empty();
         }
-        return Json.objectsAt(Json.parse(body.toByteArray()), "resources").stream()
+        return Json.objectsAt(discovery, "resources").stream()
                 .filter(each ->
                         Json.text(each, "kind").equals(kind)
                                 && !Json.text(each, "name").contains("/"))
@@ -112,9 +104,8 @@ public final class UserClient {
         return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
     }
 
-    private ApiResponse call(
+    private void call(
             String method, String path, QueryParameters query, String contentType, String body) {
-        return gateway.call(
-                NAME, InMemoryApiServer.request(method, path, query, contentType, body));
+        gateway.call(NAME, InMemoryApiServer.request(method, path, query, contentType, body));
     }
 }

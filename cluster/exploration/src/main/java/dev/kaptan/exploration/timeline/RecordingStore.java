@@ -46,9 +46,22 @@ public final class RecordingStore extends ForwardingKeyValueStore {
 
     /** Returns the current objects of all kinds. */
     public Stream<ObjectNode> objects() {
+        return entries().map(entry -> Json.parseObject(entry.value()));
+    }
+
+    private Stream<Entry> entries() {
         return list("/registry/", null, 0, 0).entries().stream()
-                .filter(entry -> entry.value().length > 0 && entry.value()[0] == '{')
-                .map(entry -> Json.parseObject(entry.value()));
+                .filter(entry -> entry.value().length > 0 && entry.value()[0] == '{');
+    }
+
+    /**
+     * Writes the object with this UID again as it is, as a storage migration does. Not recorded.
+     */
+    public void rewrite(String uid) {
+        entries()
+                .filter(entry ->
+                        Json.text(Json.parseObject(entry.value()), "metadata", "uid").equals(uid))
+                .forEach(entry -> super.put(entry.key(), entry.value(), entry.modRevision()));
     }
 
     @Override
