@@ -54,6 +54,8 @@ public final class ObjectIsolation<T> {
             fail(object, cause);
         } catch (StackOverflowError cause) {
             fail(object, new IllegalArgumentException("it is nested too deeply", cause));
+        } catch (LinkageError cause) {
+            fail(object, new IllegalStateException(cause));
         }
         return null;
     }

@@ -51,7 +51,7 @@ final class BindingAttempt {
             if (reservation != null) {
                 held.add(new Held(plugin, reservation));
             }
-        } catch (RuntimeException | StackOverflowError failure) {
+        } catch (RuntimeException | StackOverflowError | LinkageError failure) {
             throw named(plugin, failure);
         }
     }

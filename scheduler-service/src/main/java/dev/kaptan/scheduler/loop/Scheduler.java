@@ -122,8 +122,8 @@ public final class Scheduler {
             }
         } catch (ExtenderException | PluginException failure) {
             bindingCycle.fail(pod, String.valueOf(failure.getMessage()));
-        } catch (RuntimeException
-                | StackOverflowError bug) { // a failure for one Pod must not stop the loop
+        } catch (RuntimeException | StackOverflowError | LinkageError bug) {
+            // A failure for one Pod must not stop the loop.
             LOG.error("scheduling {} failed", pod.id(), bug);
             bindingCycle.fail(pod, bug.toString());
         }

@@ -80,7 +80,8 @@ public final class Controller<K> implements AutoCloseable {
             applyResult(key, reconciler.reconcile(key));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-        } catch (Exception | StackOverflowError failure) { // a bad object must not kill the worker
+        } catch (Exception | StackOverflowError | LinkageError failure) {
+            // A bad object must not kill the worker.
             report(key, failure);
             queue.retry(key);
         } finally {

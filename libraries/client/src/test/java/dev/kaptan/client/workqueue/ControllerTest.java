@@ -9,6 +9,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
@@ -40,13 +42,15 @@ class ControllerTest {
         assertThat(attempts).hasValue(4);
     }
 
-    @Test
-    void aStackOverflowDoesNotKillTheWorker() throws Exception {
+    @ParameterizedTest
+    @ValueSource(classes = {StackOverflowError.class, NoClassDefFoundError.class})
+    void anErrorDoesNotKillTheWorker(Class<? extends Error> type) throws Exception {
+        var error = type.getConstructor().newInstance();
         var others = new CountDownLatch(1);
         Reconciler<String> deep =
                 key -> {
                     if (key.equals("deep")) {
-                        throw new StackOverflowError();
+                        throw error;
                     }
                     others.countDown();
                     return ReconcileResult.done();

@@ -153,9 +153,8 @@ final class PodWorker implements Runnable {
             var nextSync = pod == null ? syncOrphan() : sync(workerState.newest(pod));
             retry = FIRST_RETRY;
             return nextSync;
-        } catch (RuntimeException
-                | StackOverflowError
-                        e) { // the worker must survive, or the Pod would never terminate
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
+            // The worker must survive, or the Pod would never terminate.
             if (Thread.currentThread().isInterrupted()) {
                 return DONE; // the agent is stopping, and the next one adopts the Pod
             }
@@ -163,7 +162,11 @@ final class PodWorker implements Runnable {
                     && FailureMessage.isNamespaceTerminating(cause)) {
                 return Instant.MAX; // no retry can get a token, and the Pod's deletion wakes us
             }
-            LOG.warn("Failed to sync pod {}, retrying in {}: {}", uid, retry, e.getMessage());
+            LOG.warn(
+                    "Failed to sync pod {}, retrying in {}: {}",
+                    uid,
+                    retry,
+                    e instanceof Error ? e.toString() : e.getMessage());
             LOG.debug("pod {}", uid, e);
             var nextSync = context.clock().instant().plus(retry);
             retry = Backoff.doubled(retry, MAX_RETRY);
