@@ -74,7 +74,8 @@ final class DirectoryProvisioner {
      * Creates the claim's directory and PersistentVolume, unless they exist. Reads the volume from
      * the API server, because the informer cache may be stale.
      *
-     * @return the delay before calling this method again; null once the volume exists
+     * @return the delay before calling this method again; null once the volume exists, or if it
+     *     never can
      * @throws RuntimeException on failure, with the reason in the claim's Events
      */
     @Nullable Duration provision(VolumeSyncStep.Provision step) throws InterruptedException {
@@ -83,8 +84,12 @@ final class DirectoryProvisioner {
         if (client.persistentVolumes().withName(name).get() != null) {
             return null;
         }
+        var unsupported = unsupportedField(claim);
+        if (unsupported != null) {
+            reportFailure(step, unsupported);
+            return null;
+        }
         try {
-            rejectUnsupported(claim);
             var source = DataSourceResolver.hasDataSource(claim) ? sources.find(step) : null;
             var node = node(step, source);
             boolean begins =
@@ -117,13 +122,7 @@ final class DirectoryProvisioner {
             if (DynamicClient.isConflict(failure)) {
                 throw failure; // the informer cache was stale
             }
-            events.warning(
-                    claim,
-                    "ProvisioningFailed",
-                    "failed to provision volume with StorageClass \"%s\": %s"
-                            .formatted(
-                                    step.storageClass().getMetadata().getName(),
-                                    FailureMessage.of(failure)));
+            reportFailure(step, FailureMessage.of(failure));
             if (failure instanceof DataSourceResolver.NotReadyException) {
                 return DataSourceResolver.RETRY_DELAY;
             }
@@ -160,16 +159,22 @@ final class DirectoryProvisioner {
         return node;
     }
 
-    private static void rejectUnsupported(PersistentVolumeClaim claim) {
+    /** Returns why no attempt can succeed, or null. These fields are immutable. */
+    private static @Nullable String unsupportedField(PersistentVolumeClaim claim) {
         var spec = claim.getSpec();
         if ("Block".equals(spec.getVolumeMode())) {
-            throw new IllegalStateException(
-                    DirectoryStorageClass.PROVISIONER
-                            + " does not support block volume provisioning");
+            return DirectoryStorageClass.PROVISIONER
+                    + " does not support block volume provisioning";
         }
-        if (spec.getSelector() != null) {
-            throw new IllegalStateException("claim Selector is not supported");
-        }
+        return spec.getSelector() == null ? null : "claim Selector is not supported";
+    }
+
+    private void reportFailure(VolumeSyncStep.Provision step, String reason) {
+        events.warning(
+                step.claim(),
+                "ProvisioningFailed",
+                "failed to provision volume with StorageClass \"%s\": %s"
+                        .formatted(step.storageClass().getMetadata().getName(), reason));
     }
 
     private void create(PersistentVolume volume) {
