@@ -2,6 +2,7 @@ package dev.kaptan.nativeimage.trace;
 
 import dev.kaptan.nativeimage.build.DeclaredReflection;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,12 +43,56 @@ public final class MetadataWriter {
     private MetadataWriter() {}
 
     /**
-     * @param args the directory of traces, the directory of Kaptan's jars, and the file to write
+     * @param args the directory of traces, the directory of Kaptan's jars, and the file to add to
      */
     public static void main(String[] args) throws IOException {
         var lines = traced(Path.of(args[0]));
+        var file = Path.of(args[2]);
+        if (Files.exists(file)) {
+            lines.addAll(lines(Files.readString(file)));
+        }
         lines.removeAll(declared(Path.of(args[1])));
-        Files.writeString(Path.of(args[2]), json(lines));
+        Files.writeString(file, json(lines));
+    }
+
+    /** Returns the trace from which {@link #json} writes this text. */
+    static Set<String> lines(String json) {
+        var lines = new TreeSet<String>();
+        var metadata = JSON.readTree(json);
+        for (var entry : metadata.path("resources")) {
+            lines.add(
+                    entry.has("bundle")
+                            ? "bundle\t" + entry.get("bundle").asString()
+                            : "resource\t"
+                                    + entry.get("module").asString()
+                                    + "\t"
+                                    + entry.get("glob").asString());
+        }
+        for (var entry : metadata.path("reflection")) {
+            if (entry.get("type").isObject()) {
+                lines.add("proxy\t" + joined(entry.at("/type/proxy")));
+                continue;
+            }
+            var type = entry.get("type").asString();
+            lines.add("type\t" + type);
+            for (var field : entry.path("fields")) {
+                lines.add(String.join("\t", "field", type, field.get("name").asString()));
+            }
+            for (var method : entry.path("methods")) {
+                lines.add(
+                        String.join(
+                                "\t",
+                                "method",
+                                type,
+                                method.get("name").asString(),
+                                joined(method.get("parameterTypes"))));
+            }
+        }
+        return lines;
+    }
+
+    private static String joined(JsonNode names) {
+        return names.valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
     }
 
     static Set<String> traced(Path directory) throws IOException {

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.TreeSet;
 
 class TraceTest {
 
@@ -37,6 +36,7 @@ class TraceTest {
                 .orThrow();
 
         var json = MetadataWriter.json(MetadataWriter.traced(traces));
+        assertThat(MetadataWriter.json(MetadataWriter.lines(json))).isEqualTo(json);
 
         assertThat(json.lines())
                 .filteredOn(line -> line.contains("ReflectionSample\""))
@@ -60,7 +60,7 @@ class TraceTest {
             var name = entry.path("type").stringValue("");
             if (name.matches("(dev|io|org|ch|tools|com(?!\\.sun))\\..*")
                     && entry.size() > 1
-                    && !isComplete(name, entry)) {
+                    && !isComplete(entry)) {
                 missing.add(name);
             }
         }
@@ -68,22 +68,8 @@ class TraceTest {
         assertThat(missing).as("changed since tools/trace-native last ran").isEmpty();
     }
 
-    private static boolean isComplete(String type, JsonNode entry) {
-        var lines = new TreeSet<String>();
-        entry.path("fields")
-                .forEach(field ->
-                        lines.add(String.join("\t", "field", type, field.path("name").asString())));
-        for (var method : entry.path("methods")) {
-            var parameters =
-                    method.path("parameterTypes").valueStream().map(JsonNode::asString).toList();
-            lines.add(
-                    String.join(
-                            "\t",
-                            "method",
-                            type,
-                            method.path("name").asString(),
-                            String.join(",", parameters)));
-        }
+    private static boolean isComplete(JsonNode entry) {
+        var lines = MetadataWriter.lines("{\"reflection\": [" + entry + "]}");
         return MetadataWriter.json(lines).contains(entry.toString());
     }
 }
