@@ -86,8 +86,9 @@ public final class OidcProvider {
                 throw new InvalidTokenException(
                         "the token's issuer is " + named + ", not " + url());
             }
-            user(jwt);
-            return decode(jwt);
+            var decoded = decode(jwt);
+            user(jwt, decoded);
+            return decoded;
         } catch (ParseException e) {
             throw new InvalidTokenException("the token is not a signed JWT");
         }
@@ -95,7 +96,11 @@ public final class OidcProvider {
 
     /** Verifies a token that names this issuer. */
     User user(SignedJWT jwt) {
-        requireValidTimeAndAudience(decode(jwt));
+        return user(jwt, decode(jwt));
+    }
+
+    private User user(SignedJWT jwt, Jwt decoded) {
+        requireValidTimeAndAudience(decoded);
         return issuer.rules().user(Json.parseObject(jwt.getPayload().toBytes()));
     }
 
