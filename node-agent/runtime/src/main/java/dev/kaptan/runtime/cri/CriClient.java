@@ -41,6 +41,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +66,10 @@ final class CriClient implements AutoCloseable {
                             "/tasks/oom")
                     .map("namespace==k8s.io,topic==\"%s\""::formatted)
                     .toList();
+
+    /** CRI-O's messages for a missing container, sandbox or image, which have no error code. */
+    private static final Pattern NOT_FOUND =
+            Pattern.compile(": (ID does not exist|image not known)$");
 
     private final Path socket;
     private final Duration callTimeout;
@@ -213,7 +218,9 @@ final class CriClient implements AutoCloseable {
                         "the container engine at " + socket + " is not responding: " + words,
                         e);
             }
-            default -> ContainerRuntimeException.of(kind, words, e);
+            default ->
+                    ContainerRuntimeException.of(
+                            NOT_FOUND.matcher(words).find() ? Kind.NOT_FOUND : kind, words, e);
         };
     }
 

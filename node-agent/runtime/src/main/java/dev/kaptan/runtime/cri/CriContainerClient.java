@@ -27,14 +27,18 @@ import dev.kaptan.runtime.adapter.SeccompProfileFiles;
 import dev.kaptan.runtime.cri.log.LogFiles;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Manages the containers of this node's Pods over the CRI. */
 final class CriContainerClient {
 
+    private static final Logger LOG = LoggerFactory.getLogger(CriContainerClient.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CriClient criClient;
@@ -112,7 +116,7 @@ final class CriContainerClient {
                 labels.pod(),
                 labels.containerName(),
                 labels.attempt(),
-                CriImageClient.id(found.getImageRef()),
+                CriImageClient.id(found.getImageId(), found.getImageRef()),
                 labels.image(),
                 CriContainerStateConverter.of(found),
                 labels.userLabels(),
@@ -146,11 +150,33 @@ final class CriContainerClient {
                 throw ContainerRuntimeException.of(
                         Kind.IMAGE_NOT_FOUND, String.valueOf(e.getMessage()), e);
             }
+            if (rejectsOomScore(request, e)) {
+                LOG.warn(
+                        "This host does not allow a negative oom_score_adj: container {} is not"
+                                + " protected from the out-of-memory killer",
+                        request.getConfig().getMetadata().getName());
+                var unprotected = request.toBuilder();
+                unprotected
+                        .getConfigBuilder()
+                        .getLinuxBuilder()
+                        .getResourcesBuilder()
+                        .clearOomScoreAdj();
+                return create(unprotected.build());
+            }
             if (!removeNeverStarted(request)) {
-                throw e;
+                throw withExplanation(
+                        e,
+                        () -> request.getConfig().getLinux().getSecurityContext().getPrivileged());
             }
             return send(request);
         }
+    }
+
+    /** containerd has a setting that raises such a score, and CRI-O has none. */
+    private static boolean rejectsOomScore(
+            CreateContainerRequest request, ContainerRuntimeException e) {
+        return request.getConfig().getLinux().getResources().getOomScoreAdj() < 0
+                && String.valueOf(e.getMessage()).contains("oom_score_adj");
     }
 
     private String send(CreateContainerRequest request) {
@@ -198,18 +224,19 @@ final class CriContainerClient {
         try {
             criClient.runtime(Kind.START, cri -> cri.startContainer(request));
         } catch (ContainerRuntimeException e) {
-            throw withExplanation(id, e);
+            throw withExplanation(e, () -> CriContainerConfigFactory.isPrivileged(status(id)));
         }
     }
 
-    private ContainerRuntimeException withExplanation(String id, ContainerRuntimeException e) {
+    /** The OCI runtime runs when CRI-O creates a container, and when containerd starts one. */
+    private static ContainerRuntimeException withExplanation(
+            ContainerRuntimeException e, BooleanSupplier privileged) {
         String message = String.valueOf(e.getMessage());
-        if (!message.contains("operation not permitted")
-                || !CriContainerConfigFactory.isPrivileged(status(id))) {
+        if (!message.contains("operation not permitted") || !privileged.getAsBoolean()) {
             return e;
         }
         return ContainerRuntimeException.of(
-                Kind.START, "this host does not allow privileged containers: " + message, e);
+                e.kind(), "this host does not allow privileged containers: " + message, e);
     }
 
     /** Stops a container. The grace period is rounded up to whole seconds. */

@@ -25,6 +25,9 @@ final class CriExecClient {
 
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
+    /** CRI-O reports a timeout as this output, with the exit code -1. */
+    private static final ByteString CRIO_TIMEOUT = ByteString.copyFromUtf8("command timed out");
+
     private final CriClient criClient;
     private final StreamingServerClient streams;
 
@@ -44,30 +47,32 @@ final class CriExecClient {
                         .addAllCmd(command)
                         .setTimeout(Math.max(1, timeout.plusNanos(999_999_999).toSeconds()))
                         .build();
+        ExecSyncResponse response;
         try {
-            ExecSyncResponse response =
-                    criClient.runtime(Kind.EXEC, timeout, cri -> cri.execSync(request));
-            return new ExecResult(
-                    response.getExitCode(),
-                    truncate(response.getStdout()),
-                    truncate(response.getStderr()));
+            response = criClient.runtime(Kind.EXEC, timeout, cri -> cri.execSync(request));
         } catch (ContainerRuntimeException e) {
-            if (timedOut(e)) {
-                throw ContainerRuntimeException.of(
-                        Kind.EXEC_TIMEOUT,
-                        "command %s timed out after %s".formatted(command, seconds(timeout)),
-                        e);
+            if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                throw timedOut(command, timeout);
             }
             return startFailureResult(e);
         }
+        if (response.getExitCode() == -1 && response.getStderr().equals(CRIO_TIMEOUT)) {
+            throw timedOut(command, timeout);
+        }
+        return new ExecResult(
+                response.getExitCode(),
+                truncate(response.getStdout()),
+                truncate(response.getStderr()));
     }
 
     private static byte[] truncate(ByteString output) {
         return output.substring(0, Math.min(output.size(), MAX_OUTPUT_BYTES)).toByteArray();
     }
 
-    private static boolean timedOut(ContainerRuntimeException e) {
-        return Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED;
+    private static ContainerRuntimeException timedOut(List<String> command, Duration timeout) {
+        return ContainerRuntimeException.of(
+                Kind.EXEC_TIMEOUT,
+                "command %s timed out after %s".formatted(command, seconds(timeout)));
     }
 
     private static String seconds(Duration timeout) {

@@ -4,16 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cri.api.Cri;
 import dev.kaptan.cri.api.RuntimeServiceGrpc;
-import dev.kaptan.runtime.cri.network.CniSettings;
 
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +14,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,11 +36,9 @@ class CriCallLimitsTest {
     private final Semaphore sandboxStops = new Semaphore(0);
     private final Semaphore containerStops = new Semaphore(0);
     private final Semaphore starts = new Semaphore(0);
-    private final EventLoopGroup loop =
-            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ExecutorService callers = Executors.newCachedThreadPool();
     private final List<Future<?>> calls = new ArrayList<>();
-    private Server engine;
+    private FakeCriEngine engine;
     private CriRuntime runtime;
 
     private final class StalledEngine extends RuntimeServiceGrpc.RuntimeServiceImplBase {
@@ -85,20 +74,8 @@ class CriCallLimitsTest {
 
     @BeforeEach
     void start() throws IOException {
-        var socket = directory.resolve("cri.sock");
-        engine =
-                NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-                        .channelType(NioServerDomainSocketChannel.class)
-                        .bossEventLoopGroup(loop)
-                        .workerEventLoopGroup(loop)
-                        .withChildOption(ChannelOption.SO_KEEPALIVE, null)
-                        .addService(new StalledEngine())
-                        .build()
-                        .start();
-        runtime =
-                CriRuntime.connect(
-                        CriSettings.of(
-                                "node", socket, null, directory, new CniSettings.EngineManaged()));
+        engine = new FakeCriEngine(directory, new StalledEngine());
+        runtime = engine.runtime();
     }
 
     @AfterEach
@@ -108,9 +85,7 @@ class CriCallLimitsTest {
             call.get();
         }
         callers.shutdown();
-        runtime.close();
-        engine.shutdownNow();
-        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        engine.close();
     }
 
     private void callConcurrently(Runnable call) {
