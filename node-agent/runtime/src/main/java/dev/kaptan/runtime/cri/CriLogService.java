@@ -56,24 +56,16 @@ final class CriLogService implements AutoCloseable {
     void read(String containerId, LogOptions options, LogSink sink) throws InterruptedException {
         Path log = Path.of(containers.status(containerId).getLogPath());
         try {
-            LogReader.copy(log, options, sink, () -> mayStillWrite(containerId));
+            LogReader.copy(log, options, sink, LogReader.untilExit(() -> state(containerId)));
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
                     Kind.OTHER, "the log cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /**
-     * Returns whether the container may still write its log. Assumes so while the engine is
-     * unavailable.
-     */
-    private boolean mayStillWrite(String containerId) {
-        try {
-            Container container = containers.find(containerId);
-            return container != null && !(container.state() instanceof ContainerState.Exited);
-        } catch (ContainerRuntimeException e) {
-            return e.kind() == Kind.ENGINE_UNAVAILABLE;
-        }
+    private @Nullable ContainerState state(String containerId) {
+        Container container = containers.find(containerId);
+        return container == null ? null : container.state();
     }
 
     private void rotatePeriodically() {

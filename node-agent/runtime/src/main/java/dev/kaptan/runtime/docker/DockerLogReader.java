@@ -79,7 +79,10 @@ final class DockerLogReader {
             throws InterruptedException {
         try {
             LogReader.copy(
-                    Path.of(container.getLogPath()), options, sink, () -> runs(container.getId()));
+                    Path.of(container.getLogPath()),
+                    options,
+                    sink,
+                    LogReader.untilExit(() -> state(container.getId())));
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.OTHER,
@@ -88,10 +91,9 @@ final class DockerLogReader {
         }
     }
 
-    private boolean runs(String id) {
+    private @Nullable ContainerState state(String id) {
         var found = ContainerInspector.find(engine, id);
-        return found != null
-                && !(DockerContainerStateConverter.of(found) instanceof ContainerState.Exited);
+        return found == null ? null : DockerContainerStateConverter.of(found);
     }
 
     /**

@@ -9,7 +9,6 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
@@ -172,10 +171,8 @@ final class DockerSandboxClient {
     private String send(SandboxSpec spec, @Nullable NetworkAssignment networkAssignment) {
         var command = engine.commands().createContainerCmd("");
         configurer.fill(command, spec, networkAssignment);
-        if (engine.isPodman()) { // it allows no pings, and its /dev/shm is smaller
-            command.getHostConfig()
-                    .withSysctls(ContainerDefaults.sysctls(spec))
-                    .withShmSize(spec.hostIpc() ? null : 64L << 20);
+        if (engine.isPodman()) {
+            PodmanContainerConfigurer.adjustSandbox(command.getHostConfig(), spec);
         }
         return command.exec().getId();
     }

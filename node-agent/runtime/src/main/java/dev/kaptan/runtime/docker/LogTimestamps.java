@@ -23,11 +23,7 @@ final class LogTimestamps {
     }
 
     static byte[] stripTimestamp(byte[] message) {
-        int space = 0;
-        while (space < message.length - 1 && message[space] != ' ') {
-            space++;
-        }
-        return Arrays.copyOfRange(message, space + 1, message.length);
+        return Arrays.copyOfRange(message, LENGTH, message.length);
     }
 
     /** Returns false for a partial line that continues in the next message of its stream. */

@@ -3,10 +3,13 @@ package dev.kaptan.runtime.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.HostConfig;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.SeccompProfileFiles;
 
 import java.nio.file.Files;
@@ -38,6 +41,12 @@ final class PodmanContainerConfigurer {
                     "Podman's API cannot select the runtime %s: it runs every container with %s"
                             .formatted(handler, only));
         }
+    }
+
+    /** By default, Podman allows no pings, and its /dev/shm is smaller. */
+    static void adjustSandbox(HostConfig config, SandboxSpec spec) {
+        config.withSysctls(ContainerDefaults.sysctls(spec))
+                .withShmSize(spec.hostIpc() ? null : 64L << 20);
     }
 
     /** Changes the request, and returns what {@code send} returns for it. */

@@ -2,11 +2,15 @@ package dev.kaptan.runtime.cri.log;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.LogSink.LogStream;
 import dev.kaptan.runtime.adapter.LogFilters.LimitingLogSink;
 import dev.kaptan.runtime.adapter.LogFilters.StopCopyException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +21,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Copies a container log according to the log options. */
 public final class LogReader {
@@ -58,6 +63,21 @@ public final class LogReader {
             Thread.interrupted();
             throw new InterruptedException("interrupted while reading a log");
         }
+    }
+
+    /**
+     * Returns a check that holds until a container has exited or is gone, and also while its engine
+     * is unavailable.
+     */
+    public static BooleanSupplier untilExit(Supplier<@Nullable ContainerState> state) {
+        return () -> {
+            try {
+                var current = state.get();
+                return current != null && !(current instanceof ContainerState.Exited);
+            } catch (ContainerRuntimeException e) {
+                return e.kind() == ContainerRuntimeException.Kind.ENGINE_UNAVAILABLE;
+            }
+        };
     }
 
     private void moveToTail(LogCursor cursor) throws IOException {
