@@ -22,6 +22,8 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -46,6 +48,9 @@ public final class DeclaredReflection {
 
         /** A dynamic proxy implements this one interface. */
         void proxy(Class<?> type);
+
+        /** Java serialization writes and reads instances of the class. */
+        void serialize(Class<?> type);
     }
 
     private static final String OURS = "dev.kaptan.";
@@ -59,6 +64,21 @@ public final class DeclaredReflection {
     /** What protobuf calls to print a message. */
     private static final Pattern MESSAGE_READER = Pattern.compile("(get|has)[A-Z].*|valueOf");
 
+    /**
+     * The exceptions that Ratis may send to another member, which it serializes with their causes.
+     */
+    private static final Pattern RAFT_FAILURE =
+            Pattern.compile(
+                    "(java\\.(io|lang|net|nio|util)|org\\.apache\\.ratis|dev\\.kaptan\\.state)\\..*");
+
+    private static final List<Class<?>> THROWABLE_PARTS =
+            List.of(
+                    String.class,
+                    StackTraceElement.class,
+                    StackTraceElement[].class,
+                    ArrayList.class,
+                    Collections.emptyList().getClass());
+
     private final Registry registry;
     private final Set<Class<?>> bound = ConcurrentHashMap.newKeySet();
     private final Set<String> named = ConcurrentHashMap.newKeySet();
@@ -69,6 +89,11 @@ public final class DeclaredReflection {
 
     /** Registers what follows from the program using a class. */
     public void reached(Class<?> type) {
+        if (Throwable.class.isAssignableFrom(type)
+                && RAFT_FAILURE.matcher(type.getName()).matches()) {
+            registry.serialize(type);
+            THROWABLE_PARTS.forEach(registry::serialize);
+        }
         if (type.isArray() || type.isPrimitive() || type.getClassLoader() == null) {
             return;
         }

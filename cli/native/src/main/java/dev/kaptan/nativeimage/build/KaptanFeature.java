@@ -7,6 +7,7 @@ import org.graalvm.nativeimage.hosted.RuntimeClassInitialization;
 import org.graalvm.nativeimage.hosted.RuntimeProxyCreation;
 import org.graalvm.nativeimage.hosted.RuntimeReflection;
 import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
+import org.graalvm.nativeimage.hosted.RuntimeSerialization;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -106,6 +107,11 @@ public final class KaptanFeature implements Feature {
         @Override
         public void proxy(Class<?> type) {
             RuntimeProxyCreation.register(type);
+        }
+
+        @Override
+        public void serialize(Class<?> type) {
+            RuntimeSerialization.register(type);
         }
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import picocli.CommandLine.Option;
 
+import java.io.IOException;
 import java.util.List;
 
 class DeclaredReflectionTest {
@@ -47,6 +48,16 @@ class DeclaredReflectionTest {
                         "method\t" + Settings.class.getName() + "\tcolors\t",
                         "field\t" + Color.class.getName() + "\tRED")
                 .noneMatch(line -> line.contains("other"));
+    }
+
+    @Test
+    void anExceptionThatRatisSendsIsSerializableWithItsStackTrace() {
+        declared.reached(IOException.class);
+
+        assertThat(registry.lines)
+                .contains(
+                        "serializable\tjava.io.IOException",
+                        "serializable\tjava.lang.StackTraceElement[]");
     }
 
     @Test

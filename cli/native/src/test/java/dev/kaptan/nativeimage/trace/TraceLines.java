@@ -46,4 +46,9 @@ final class TraceLines implements DeclaredReflection.Registry {
     public void proxy(Class<?> type) {
         lines.add("proxy\t" + type.getName());
     }
+
+    @Override
+    public void serialize(Class<?> type) {
+        lines.add("serializable\t" + type.getTypeName());
+    }
 }
