@@ -119,7 +119,8 @@ public final class ResetCommand implements Callable<Integer> {
                 System.err.println(
                         "kaptan: the container, volume and network "
                                 + container.containerName()
-                                + " were not removed");
+                                + " were not removed: "
+                                + e.getMessage());
             }
         }
     }

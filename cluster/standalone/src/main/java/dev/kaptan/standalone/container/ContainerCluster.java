@@ -161,6 +161,13 @@ public final class ContainerCluster implements AutoCloseable {
     }
 
     private void startContainer(NodeContainerSpec spec) throws IOException, InterruptedException {
+        var host = engine.host();
+        if (host.rootless() && host.cgroupV1()) {
+            throw new IllegalArgumentException(
+                    "a rootless engine needs cgroup v2 to run a cluster: boot with"
+                            + " systemd.unified_cgroup_hierarchy=1, or use an engine that runs as"
+                            + " root");
+        }
         var image =
                 new NodeImageBuilder(engine, cluster.installation(), System.out::println).provide();
         ClusterMetadata.update(

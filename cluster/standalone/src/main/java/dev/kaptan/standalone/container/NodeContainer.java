@@ -187,7 +187,7 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         if (gracefully && isRunning()) {
             engine.call(docker -> docker.stopContainerCmd(name).withTimeout(STOP_SECONDS).exec());
         }
-        engine.callIfPresent(docker -> docker.removeContainerCmd(name).withForce(true).exec());
+        engine.removeContainer(name);
     }
 
     /** Removes the container, its volume and its network. */

@@ -56,7 +56,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
         }
         return forced
                         || !Platform.current().isContainerHost()
-                        || isInVirtualMachine(address, selected != null && !named)
+                        || isOutOfReach(address, selected != null && !named)
                 ? address
                 : null;
     }
@@ -70,15 +70,19 @@ public record OuterEngineSelector(ClusterHandle cluster) {
     }
 
     /**
+     * Returns whether the engine's networks are in a VM or in a user namespace, where this host's
+     * processes cannot reach them.
+     *
      * @param required whether to fail if the engine does not respond. A context usually names a
      *     stopped VM then, with which a cluster on this host would never work
      */
-    private static boolean isInVirtualMachine(String address, boolean required) {
+    private static boolean isOutOfReach(String address, boolean required) {
         if (new NodeEngine.Docker(address).isMissing()) {
             return false;
         }
         try (var engine = new OuterEngine(address)) {
-            return !isThisHost(engine.host());
+            var host = engine.host();
+            return host.rootless() || !isThisHost(host);
         } catch (ContainerRuntimeException e) {
             if (required) {
                 throw e;

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Finds the engine that the {@code docker} command would use. Docker Desktop, Colima, Rancher
@@ -51,7 +52,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
             context = Json.text(read(config), "currentContext");
         }
         if (context.isEmpty() || context.equals(DEFAULT_CONTEXT)) {
-            return podmanMachine();
+            return Files.exists(defaultSocket) ? null : podman();
         }
         var file =
                 directory
@@ -67,12 +68,15 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
         return host;
     }
 
-    /** Podman on macOS creates no context, and links the default socket only on request. */
-    private @Nullable String podmanMachine() {
-        var socket = Path.of(variable("TMPDIR"), "podman/podman-machine-default-api.sock");
-        return socket.isAbsolute() && Files.exists(socket) && !Files.exists(defaultSocket)
-                ? "unix://" + socket
-                : null;
+    /** Podman creates no context, neither for a user on Linux nor for its VM on macOS. */
+    private @Nullable String podman() {
+        return Stream.of(
+                        Path.of(variable("XDG_RUNTIME_DIR"), "podman/podman.sock"),
+                        Path.of(variable("TMPDIR"), "podman/podman-machine-default-api.sock"))
+                .filter(socket -> socket.isAbsolute() && Files.exists(socket))
+                .map(socket -> "unix://" + socket)
+                .findFirst()
+                .orElse(null);
     }
 
     private String variable(String name) {

@@ -160,6 +160,6 @@ record ForwarderContainers(
     }
 
     void remove(String container) {
-        engine.callIfPresent(docker -> docker.removeContainerCmd(container).withForce(true).exec());
+        engine.removeContainer(container);
     }
 }

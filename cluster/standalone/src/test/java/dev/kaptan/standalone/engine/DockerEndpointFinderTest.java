@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,12 +45,17 @@ class DockerEndpointFinderTest {
                 .isEqualTo("unix:///a.sock");
     }
 
-    @Test
-    void aPodmanMachineIsUsedOnlyWithoutTheDefaultSocket() throws IOException {
-        write("podman/podman-machine-default-api.sock", "");
-        var environment = Map.of("TMPDIR", home.toString());
+    @ParameterizedTest
+    @CsvSource({
+        "TMPDIR, podman/podman-machine-default-api.sock",
+        "XDG_RUNTIME_DIR, podman/podman.sock"
+    })
+    void podmanIsUsedOnlyWithoutTheDefaultSocket(String variable, String socket)
+            throws IOException {
+        write(socket, "");
+        var environment = Map.of(variable, home.toString());
 
-        assertThat(find(environment)).endsWith("/podman-machine-default-api.sock");
+        assertThat(find(environment)).isEqualTo("unix://" + home.resolve(socket));
         write("docker.sock", "");
         assertThat(find(environment)).isNull();
     }

@@ -54,6 +54,15 @@ public final class ImageReference {
         return name.equals(reference) ? name : withoutPrefix(name, "library/");
     }
 
+    /** Returns the long form of a reference, with the registry that a short one implies. */
+    public static String qualified(String reference) {
+        var name = familiar(reference);
+        if (!name.contains("/")) {
+            return "docker.io/library/" + name;
+        }
+        return name.matches("(localhost|[^/]*[.:A-Z][^/]*)/.*") ? name : "docker.io/" + name;
+    }
+
     private static String withoutPrefix(String text, String prefix) {
         return text.startsWith(prefix) ? text.substring(prefix.length()) : text;
     }

@@ -56,8 +56,15 @@ public final class OuterEngine implements AutoCloseable {
      * The machine that an engine runs on.
      *
      * @param architecture Go's name, such as {@code arm64}
+     * @param rootless whether the engine and its containers are in a user namespace
      */
-    public record Host(String name, String kernelVersion, String system, String architecture) {}
+    public record Host(
+            String name,
+            String kernelVersion,
+            String system,
+            String architecture,
+            boolean rootless,
+            boolean cgroupV1) {}
 
     /**
      * An image of the engine.
@@ -100,7 +107,9 @@ public final class OuterEngine implements AutoCloseable {
                 info.path("Name").asText(),
                 info.path("KernelVersion").asText(),
                 info.path("OperatingSystem").asText(),
-                GoArchitectures.architecture(info.path("Architecture").asText()));
+                GoArchitectures.architecture(info.path("Architecture").asText()),
+                DockerRuntimeInfoReader.isRootless(info),
+                info.path("CgroupVersion").asText().equals("1"));
     }
 
     /** Returns the image, or null if the engine does not have it. */
@@ -119,6 +128,11 @@ public final class OuterEngine implements AutoCloseable {
                 .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
         return new LocalImage(
                 image.path("Id").asText(), image.path("Architecture").asText(), labels);
+    }
+
+    /** Kills and removes a container, if it exists. Those that share its processes end with it. */
+    public void removeContainer(String container) {
+        new ContainerRemover(engine).remove(container);
     }
 
     /** Pulls an image without credentials. */

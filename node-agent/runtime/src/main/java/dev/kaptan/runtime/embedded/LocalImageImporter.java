@@ -6,6 +6,8 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.adapter.ImageReference;
+import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.runtime.tar.TarReader;
 
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -104,7 +107,9 @@ public final class LocalImageImporter {
         }
         onImport.run();
         removeReplacedImages();
-        var id = copy(reference);
+        var copied = copy(reference);
+        rename(copied.tag(), reference);
+        var id = copied.id();
         long deadline = System.nanoTime() + VISIBLE_TIMEOUT.toNanos();
         while (!names(reference, id)) {
             if (System.nanoTime() > deadline) {
@@ -121,8 +126,31 @@ public final class LocalImageImporter {
         return present != null && present.id().equals(id);
     }
 
-    /** Returns the ID that the CRI gives the image. */
-    private String copy(String reference) throws IOException, InterruptedException {
+    /** Podman finds its image {@code localhost/app} for the name {@code app}, and exports it so. */
+    private void rename(String tag, String reference) {
+        var from = ImageReference.qualified(tag);
+        var to = ImageReference.qualified(ImageReference.withTag(reference));
+        if (tag.isEmpty() || from.equals(to)) {
+            return;
+        }
+        for (var command :
+                List.of(
+                        files.ctrCommand("images", "tag", "--force", from, to),
+                        files.ctrCommand("images", "remove", from))) {
+            var result = ProcessResult.of(Map.of(), line -> {}, command);
+            if (!result.succeeded()) {
+                throw failure(reference, result.reason());
+            }
+        }
+    }
+
+    /**
+     * @param id the ID that the CRI gives the image
+     * @param tag empty if the archive has none
+     */
+    private record Exported(String id, String tag) {}
+
+    private Exported copy(String reference) throws IOException, InterruptedException {
         var log = Files.createTempFile("kaptan-import", ".log");
         var ctr =
                 new ProcessBuilder(files.ctrCommand("images", "import", "-"))
@@ -130,12 +158,12 @@ public final class LocalImageImporter {
                         .redirectError(log.toFile())
                         .start();
         try {
-            String id = null;
+            Exported image = null;
             IOException broken = null;
             try (var archive = docker.save(reference);
                     var toContainerd = ctr.getOutputStream()) {
-                id =
-                        configDigest(
+                image =
+                        describe(
                                 new BufferedInputStream(
                                         new TeeInputStream(archive.in(), toContainerd), 1 << 16));
             } catch (IOException e) {
@@ -145,10 +173,10 @@ public final class LocalImageImporter {
                 throw failure(
                         reference, Files.readString(log, StandardCharsets.ISO_8859_1).strip());
             }
-            if (id == null) {
+            if (image == null) {
                 throw new IOException("the archive is incomplete", broken);
             }
-            return id;
+            return image;
         } finally {
             ctr.destroy();
             Files.delete(log);
@@ -158,18 +186,15 @@ public final class LocalImageImporter {
     /**
      * Reads an archive to its end. Its manifest names {@code HEX.json} or {@code blobs/sha256/HEX}.
      */
-    private static @Nullable String configDigest(InputStream archive) throws IOException {
-        String digest = null;
+    private static @Nullable Exported describe(InputStream archive) throws IOException {
+        Exported image = null;
         var entries = new TarReader(archive);
         for (var entry = entries.next(); entry != null; entry = entries.next()) {
             if (entry.name().equals("manifest.json")) {
-                var config =
-                        new ObjectMapper()
-                                .readTree(entries.content().readAllBytes())
-                                .path(0)
-                                .path("Config")
-                                .asText();
-                digest = "sha256:" + config.replaceAll(".*/|\\.json$", "");
+                var manifest =
+                        new ObjectMapper().readTree(entries.content().readAllBytes()).path(0);
+                var digest = manifest.path("Config").asText().replaceAll(".*/|\\.json$", "");
+                image = new Exported("sha256:" + digest, manifest.at("/RepoTags/0").asText());
             }
         }
         try {
@@ -177,7 +202,7 @@ public final class LocalImageImporter {
         } catch (IOException e) {
             // ctr need not read the padding.
         }
-        return digest;
+        return image;
     }
 
     /** Removes the images that earlier imports left without a tag, once no container uses them. */

@@ -33,6 +33,19 @@ class ImageReferenceTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "app:1, docker.io/library/app:1",
+        "docker.io/app:1, docker.io/library/app:1",
+        "team/app:1.2, docker.io/team/app:1.2",
+        "localhost/app:1, localhost/app:1",
+        "host:5000/app:1, host:5000/app:1",
+        "host.example/app:1, host.example/app:1"
+    })
+    void addsTheImpliedRegistry(String reference, String qualified) {
+        assertThat(ImageReference.qualified(reference)).isEqualTo(qualified);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {".a", "/a", "__a"})
     void acceptsAnyNumberOfParts(String part) {
         assertThatCode(() -> ImageReference.check("a" + part.repeat(100_000)))
