@@ -44,6 +44,9 @@ spec:
                   minItems: 1
                   maxItems: 16
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, self.exists_one(b, a.name == b.name && a.kind == b.kind && a.group == b.group && (!has(a.sectionName) || !has(b.sectionName) || a.sectionName == b.sectionName)))"
+                      message: references to the same target must each have a different sectionName
                   items:
                     type: object
                     required: [group, kind, name]
@@ -55,6 +58,9 @@ spec:
                 validation:
                   type: object
                   required: [hostname]
+                  x-kubernetes-validations:
+                    - rule: "has(self.wellKnownCACertificates) != (has(self.caCertificateRefs) && size(self.caCertificateRefs) > 0)"
+                      message: exactly one of caCertificateRefs and wellKnownCACertificates must be set
                   properties:
                     hostname:
                       description: The server name to send. Without subjectAltNames, the certificate must be valid for it.
@@ -82,6 +88,11 @@ spec:
                       items:
                         type: object
                         required: [type]
+                        x-kubernetes-validations:
+                          - rule: "has(self.hostname) == (self.type == 'Hostname')"
+                            message: hostname must be set if and only if the type is Hostname
+                          - rule: "has(self.uri) == (self.type == 'URI')"
+                            message: uri must be set if and only if the type is URI
                         properties:
                           type: {type: string, enum: [Hostname, URI]}
                           hostname: {type: string, minLength: 1, maxLength: 253}

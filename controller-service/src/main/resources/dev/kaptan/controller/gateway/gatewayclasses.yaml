@@ -46,6 +46,9 @@ spec:
                   minLength: 1
                   maxLength: 253
                   pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/[A-Za-z0-9\/\-._~%!$&''()*+,;=:]+$'
+                  x-kubernetes-validations:
+                    - rule: "self == oldSelf"
+                      message: the controller cannot be changed
                 description: {type: string, maxLength: 64}
                 parametersRef:
                   description: Settings of the controller's own.

@@ -45,8 +45,16 @@ spec:
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, !has(a.value) || !(a.type in ['IPAddress', 'Hostname']) || self.exists_one(b, a.type == b.type && has(b.value) && a.value == b.value))"
+                      message: an IP address or hostname must not be repeated
                   items: &address
                     type: object
+                    x-kubernetes-validations:
+                      - rule: "self.type != 'Hostname' || !has(self.value) || self.value.matches('^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                        message: the value must be a hostname
+                      - rule: "self.type != 'IPAddress' || !has(self.value) || isIP(self.value)"
+                        message: the value must be an IP address
                     properties:
                       type: {type: string, default: IPAddress, minLength: 1, maxLength: 253}
                       value: {type: string, maxLength: 253}
@@ -78,8 +86,18 @@ spec:
                   description: Labels and annotations for what is made for the Gateway.
                   type: object
                   properties:
-                    labels: {type: object, maxProperties: 8, additionalProperties: {type: string, maxLength: 63}}
-                    annotations: {type: object, maxProperties: 16, additionalProperties: {type: string, maxLength: 4096}}
+                    labels:
+                      type: object
+                      maxProperties: 8
+                      additionalProperties: {type: string, maxLength: 63, pattern: '^([A-Za-z0-9]([-\w.]*[A-Za-z0-9])?)?$'}
+                      x-kubernetes-validations: &keys
+                        - rule: "self.all(key, !format.qualifiedName().validate(key).hasValue())"
+                          message: each key must be a qualified name, such as example.com/team
+                    annotations:
+                      type: object
+                      maxProperties: 16
+                      additionalProperties: {type: string, maxLength: 4096}
+                      x-kubernetes-validations: *keys
                     parametersRef:
                       type: object
                       required: [group, kind, name]
@@ -93,9 +111,21 @@ spec:
                   maxItems: 64
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [name]
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, self.exists_one(b, a.port == b.port && a.protocol == b.protocol && has(a.hostname) == has(b.hostname) && (!has(a.hostname) || a.hostname == b.hostname)))"
+                      message: listeners must differ in port, protocol or hostname
                   items:
                     type: object
                     required: [name, port, protocol]
+                    x-kubernetes-validations:
+                      - rule: "!has(self.tls) || !(self.protocol in ['HTTP', 'TCP', 'UDP'])"
+                        message: the protocols HTTP, TCP and UDP take no tls
+                      - rule: "self.protocol != 'HTTPS' || !has(self.tls) || self.tls.mode == 'Terminate'"
+                        message: the protocol HTTPS needs the tls mode Terminate
+                      - rule: "self.protocol != 'TLS' || has(self.tls)"
+                        message: the protocol TLS needs tls
+                      - rule: "!has(self.hostname) || !(self.protocol in ['TCP', 'UDP'])"
+                        message: the protocols TCP and UDP take no hostname
                     properties:
                       name: &section
                         type: string
@@ -116,6 +146,9 @@ spec:
                         maxLength: 255
                       tls:
                         type: object
+                        x-kubernetes-validations:
+                          - rule: "self.mode != 'Terminate' || has(self.certificateRefs) && size(self.certificateRefs) > 0 || has(self.options) && size(self.options) > 0"
+                            message: the mode Terminate needs certificateRefs or options
                         properties:
                           mode: {type: string, default: Terminate, enum: [Terminate, Passthrough]}
                           certificateRefs:
@@ -176,7 +209,7 @@ spec:
                                 caCertificateRefs:
                                   type: array
                                   minItems: 1
-                                  maxItems: 8
+                                  maxItems: 16
                                   x-kubernetes-list-type: atomic
                                   items:
                                     type: object

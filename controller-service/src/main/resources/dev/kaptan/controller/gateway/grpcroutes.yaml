@@ -39,6 +39,9 @@ spec:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, self.exists_one(b, a.name == b.name && a.kind == b.kind && a.group == b.group && has(a.__namespace__) == has(b.__namespace__) && (!has(a.__namespace__) || a.__namespace__ == b.__namespace__) && (!has(a.sectionName) || !has(b.sectionName) || a.sectionName == b.sectionName)))"
+                      message: references to the same parent must each have a different sectionName
                   items: &parent
                     type: object
                     required: [name]
@@ -62,6 +65,9 @@ spec:
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "self.map(r, has(r.matches) ? size(r.matches) : 0).sum() <= 128"
+                      message: a route may have at most 128 matches in all its rules
                   items:
                     type: object
                     properties:
@@ -76,6 +82,13 @@ spec:
                           properties:
                             method:
                               type: object
+                              x-kubernetes-validations:
+                                - rule: "has(self.service) || has(self.method)"
+                                  message: service or method must be set
+                                - rule: "self.type != 'Exact' || !has(self.service) || self.service.matches('^[.]?[A-Za-z_][A-Za-z0-9_]*([.][A-Za-z_][A-Za-z0-9_]*)*$')"
+                                  message: service must be Protocol Buffers identifiers that are joined by dots
+                                - rule: "self.type != 'Exact' || !has(self.method) || self.method.matches('^[A-Za-z_][A-Za-z0-9_]*$')"
+                                  message: method must be a Protocol Buffers identifier
                               properties:
                                 type: {type: string, default: Exact, enum: [Exact, RegularExpression]}
                                 service: {type: string, maxLength: 1024}
@@ -100,9 +113,21 @@ spec:
                         type: array
                         maxItems: 16
                         x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                          - rule: "self.all(a, a.type in ['RequestMirror', 'ExtensionRef'] || self.exists_one(b, a.type == b.type))"
+                            message: only RequestMirror and ExtensionRef filters may be repeated
                         items:
                           type: object
                           required: [type]
+                          x-kubernetes-validations:
+                            - rule: "has(self.requestHeaderModifier) == (self.type == 'RequestHeaderModifier')"
+                              message: requestHeaderModifier must be set if and only if the type is RequestHeaderModifier
+                            - rule: "has(self.responseHeaderModifier) == (self.type == 'ResponseHeaderModifier')"
+                              message: responseHeaderModifier must be set if and only if the type is ResponseHeaderModifier
+                            - rule: "has(self.requestMirror) == (self.type == 'RequestMirror')"
+                              message: requestMirror must be set if and only if the type is RequestMirror
+                            - rule: "has(self.extensionRef) == (self.type == 'ExtensionRef')"
+                              message: extensionRef must be set if and only if the type is ExtensionRef
                           properties:
                             type: {type: string, enum: [ResponseHeaderModifier, RequestHeaderModifier, RequestMirror, ExtensionRef]}
                             requestHeaderModifier: &modifier
@@ -125,13 +150,19 @@ spec:
                             requestMirror:
                               type: object
                               required: [backendRef]
+                              x-kubernetes-validations:
+                                - rule: "!has(self.percent) || !has(self.fraction)"
+                                  message: percent and fraction exclude each other
                               properties:
                                 backendRef:
                                   type: object
                                   required: [name]
+                                  x-kubernetes-validations:
+                                    - rule: "has(self.port) || self.group != '' || self.kind != 'Service'"
+                                      message: a reference to a Service needs a port
                                   properties:
-                                    group: {type: string, default: '', maxLength: 253}
-                                    kind: {type: string, default: Service, minLength: 1, maxLength: 63}
+                                    group: {type: string, default: '', maxLength: 253, pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$'}
+                                    kind: {type: string, default: Service, minLength: 1, maxLength: 63, pattern: '^[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?$'}
                                     namespace: {type: string, minLength: 1, maxLength: 63}
                                     name: {type: string, minLength: 1, maxLength: 253}
                                     port: *port
@@ -139,6 +170,9 @@ spec:
                                 fraction:
                                   type: object
                                   required: [numerator]
+                                  x-kubernetes-validations:
+                                    - rule: "self.denominator >= self.numerator"
+                                      message: the fraction must not be greater than 1
                                   properties:
                                     numerator: {type: integer, format: int32, minimum: 0}
                                     denominator: {type: integer, format: int32, default: 100, minimum: 1}
@@ -156,9 +190,12 @@ spec:
                         items:
                           type: object
                           required: [name]
+                          x-kubernetes-validations:
+                            - rule: "has(self.port) || self.group != '' || self.kind != 'Service'"
+                              message: a reference to a Service needs a port
                           properties:
-                            group: {type: string, default: '', maxLength: 253}
-                            kind: {type: string, default: Service, minLength: 1, maxLength: 63}
+                            group: {type: string, default: '', maxLength: 253, pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$'}
+                            kind: {type: string, default: Service, minLength: 1, maxLength: 63, pattern: '^[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?$'}
                             namespace: {type: string, minLength: 1, maxLength: 63}
                             name: {type: string, minLength: 1, maxLength: 253}
                             port: *port

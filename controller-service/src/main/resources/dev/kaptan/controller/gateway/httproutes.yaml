@@ -40,6 +40,9 @@ spec:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, self.exists_one(b, a.name == b.name && a.kind == b.kind && a.group == b.group && has(a.__namespace__) == has(b.__namespace__) && (!has(a.__namespace__) || a.__namespace__ == b.__namespace__) && (!has(a.sectionName) || !has(b.sectionName) || a.sectionName == b.sectionName)))"
+                      message: references to the same parent must each have a different sectionName
                   items: &parent
                     type: object
                     required: [name]
@@ -66,8 +69,18 @@ spec:
                   maxItems: 16
                   x-kubernetes-list-type: atomic
                   default: [{matches: &everything [{path: {type: PathPrefix, value: /}}]}]
+                  x-kubernetes-validations:
+                    - rule: "self.map(r, has(r.matches) ? size(r.matches) : 0).sum() <= 128"
+                      message: a route may have at most 128 matches in all its rules
                   items:
                     type: object
+                    x-kubernetes-validations:
+                      - rule: "!has(self.backendRefs) || size(self.backendRefs) == 0 || !has(self.filters) || !self.filters.exists(f, has(f.requestRedirect))"
+                        message: a rule with a RequestRedirect filter cannot have backendRefs
+                      - rule: "size(self.matches) == 1 && self.matches[0].path.type == 'PathPrefix' || !has(self.filters) || self.filters.all(f, !f.?requestRedirect.?path.?replacePrefixMatch.hasValue() && !f.?urlRewrite.?path.?replacePrefixMatch.hasValue())"
+                        message: replacePrefixMatch needs exactly one match, of type PathPrefix
+                      - rule: "size(self.matches) == 1 && self.matches[0].path.type == 'PathPrefix' || !has(self.backendRefs) || self.backendRefs.all(b, !has(b.filters) || b.filters.all(f, !f.?requestRedirect.?path.?replacePrefixMatch.hasValue() && !f.?urlRewrite.?path.?replacePrefixMatch.hasValue()))"
+                        message: replacePrefixMatch in a backend's filter needs exactly one match, of type PathPrefix
                     properties:
                       name: {type: string, minLength: 1, maxLength: 253}
                       matches:
@@ -83,6 +96,11 @@ spec:
                             path:
                               type: object
                               default: {type: PathPrefix, value: /}
+                              x-kubernetes-validations:
+                                - rule: "self.type == 'RegularExpression' || self.value.matches('^/([-\\\\w/.~!$&-,;=:@]|%[[:xdigit:]]{2})*$')"
+                                  message: the path must start with / and have only the characters of a URL path
+                                - rule: "self.type == 'RegularExpression' || !self.value.matches('//|%2[fF]|/[.][.]?(/|$)')"
+                                  message: the path must not have an empty segment, a dot segment or an encoded slash
                               properties:
                                 type: {type: string, default: PathPrefix, enum: [Exact, PathPrefix, RegularExpression]}
                                 value: {type: string, default: /, maxLength: 1024}
@@ -108,9 +126,29 @@ spec:
                         type: array
                         maxItems: 16
                         x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                          - rule: "self.all(a, a.type in ['RequestMirror', 'ExtensionRef'] || self.exists_one(b, a.type == b.type))"
+                            message: only RequestMirror and ExtensionRef filters may be repeated
+                          - rule: "self.all(f, f.type != 'RequestRedirect') || self.all(f, f.type != 'URLRewrite')"
+                            message: RequestRedirect and URLRewrite exclude each other
                         items:
                           type: object
                           required: [type]
+                          x-kubernetes-validations:
+                            - rule: "has(self.requestHeaderModifier) == (self.type == 'RequestHeaderModifier')"
+                              message: requestHeaderModifier must be set if and only if the type is RequestHeaderModifier
+                            - rule: "has(self.responseHeaderModifier) == (self.type == 'ResponseHeaderModifier')"
+                              message: responseHeaderModifier must be set if and only if the type is ResponseHeaderModifier
+                            - rule: "has(self.requestMirror) == (self.type == 'RequestMirror')"
+                              message: requestMirror must be set if and only if the type is RequestMirror
+                            - rule: "has(self.extensionRef) == (self.type == 'ExtensionRef')"
+                              message: extensionRef must be set if and only if the type is ExtensionRef
+                            - rule: "has(self.requestRedirect) == (self.type == 'RequestRedirect')"
+                              message: requestRedirect must be set if and only if the type is RequestRedirect
+                            - rule: "has(self.urlRewrite) == (self.type == 'URLRewrite')"
+                              message: urlRewrite must be set if and only if the type is URLRewrite
+                            - rule: "has(self.cors) == (self.type == 'CORS')"
+                              message: cors must be set if and only if the type is CORS
                           properties:
                             type: {type: string, enum: [RequestHeaderModifier, ResponseHeaderModifier, RequestMirror, RequestRedirect, URLRewrite, ExtensionRef, CORS]}
                             requestHeaderModifier: &modifier
@@ -133,13 +171,19 @@ spec:
                             requestMirror:
                               type: object
                               required: [backendRef]
+                              x-kubernetes-validations:
+                                - rule: "!has(self.percent) || !has(self.fraction)"
+                                  message: percent and fraction exclude each other
                               properties:
                                 backendRef:
                                   type: object
                                   required: [name]
+                                  x-kubernetes-validations:
+                                    - rule: "has(self.port) || self.group != '' || self.kind != 'Service'"
+                                      message: a reference to a Service needs a port
                                   properties:
-                                    group: &group {type: string, default: '', maxLength: 253}
-                                    kind: &kind {type: string, default: Service, minLength: 1, maxLength: 63}
+                                    group: &group {type: string, default: '', maxLength: 253, pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$'}
+                                    kind: &kind {type: string, default: Service, minLength: 1, maxLength: 63, pattern: '^[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?$'}
                                     namespace: {type: string, minLength: 1, maxLength: 63}
                                     name: {type: string, minLength: 1, maxLength: 253}
                                     port: *port
@@ -147,6 +191,9 @@ spec:
                                 fraction:
                                   type: object
                                   required: [numerator]
+                                  x-kubernetes-validations:
+                                    - rule: "self.denominator >= self.numerator"
+                                      message: the fraction must not be greater than 1
                                   properties:
                                     numerator: {type: integer, format: int32, minimum: 0}
                                     denominator: {type: integer, format: int32, default: 100, minimum: 1}
@@ -162,6 +209,11 @@ spec:
                                 path: &path
                                   type: object
                                   required: [type]
+                                  x-kubernetes-validations:
+                                    - rule: "has(self.replaceFullPath) == (self.type == 'ReplaceFullPath')"
+                                      message: replaceFullPath must be set if and only if the type is ReplaceFullPath
+                                    - rule: "has(self.replacePrefixMatch) == (self.type == 'ReplacePrefixMatch')"
+                                      message: replacePrefixMatch must be set if and only if the type is ReplacePrefixMatch
                                   properties:
                                     type: {type: string, enum: [ReplaceFullPath, ReplacePrefixMatch]}
                                     replaceFullPath: {type: string, maxLength: 1024}
@@ -181,10 +233,31 @@ spec:
                             cors:
                               type: object
                               properties:
-                                allowOrigins: &names {type: array, maxItems: 64, x-kubernetes-list-type: set, items: {type: string, minLength: 1, maxLength: 256}}
-                                allowMethods: *names
-                                allowHeaders: *names
-                                exposeHeaders: *names
+                                allowOrigins:
+                                  type: array
+                                  maxItems: 64
+                                  x-kubernetes-list-type: set
+                                  x-kubernetes-validations: &wildcard
+                                    - rule: "size(self) == 1 || !('*' in self)"
+                                      message: the wildcard must be the only entry
+                                  items: {type: string, minLength: 1, maxLength: 253, pattern: '^(\*|https?://(\*|(\*\.)?[-A-Za-z0-9]+(\.[-A-Za-z0-9]+)*)(:[0-9]{1,5})?)$'}
+                                allowMethods:
+                                  type: array
+                                  maxItems: 9
+                                  x-kubernetes-list-type: set
+                                  x-kubernetes-validations: *wildcard
+                                  items: {type: string, enum: [GET, HEAD, POST, PUT, DELETE, CONNECT, OPTIONS, TRACE, PATCH, '*']}
+                                allowHeaders:
+                                  type: array
+                                  maxItems: 64
+                                  x-kubernetes-list-type: set
+                                  x-kubernetes-validations: *wildcard
+                                  items: *field
+                                exposeHeaders:
+                                  type: array
+                                  maxItems: 64
+                                  x-kubernetes-list-type: set
+                                  items: *field
                                 allowCredentials: {type: boolean}
                                 maxAge: {type: integer, format: int32, default: 5, minimum: 1}
                       backendRefs:
@@ -195,6 +268,9 @@ spec:
                         items:
                           type: object
                           required: [name]
+                          x-kubernetes-validations:
+                            - rule: "has(self.port) || self.group != '' || self.kind != 'Service'"
+                              message: a reference to a Service needs a port
                           properties:
                             group: *group
                             kind: *kind
@@ -206,6 +282,9 @@ spec:
                       timeouts:
                         description: How long a request may take in all, and how long one attempt at a Pod; 0s stands for no limit.
                         type: object
+                        x-kubernetes-validations:
+                          - rule: "!has(self.request) || !has(self.backendRequest) || duration(self.request) == duration('0s') || duration(self.backendRequest) <= duration(self.request)"
+                            message: backendRequest must not be longer than request
                         properties:
                           request: &duration {type: string, pattern: '^([0-9]{1,5}(h|m|s|ms)){1,4}$'}
                           backendRequest: *duration

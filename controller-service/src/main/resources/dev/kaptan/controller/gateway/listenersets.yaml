@@ -52,9 +52,21 @@ spec:
                   maxItems: 64
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [name]
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, self.exists_one(b, a.port == b.port && a.protocol == b.protocol && has(a.hostname) == has(b.hostname) && (!has(a.hostname) || a.hostname == b.hostname)))"
+                      message: listeners must differ in port, protocol or hostname
                   items:
                     type: object
                     required: [name, port, protocol]
+                    x-kubernetes-validations:
+                      - rule: "!has(self.tls) || !(self.protocol in ['HTTP', 'TCP', 'UDP'])"
+                        message: the protocols HTTP, TCP and UDP take no tls
+                      - rule: "self.protocol != 'HTTPS' || !has(self.tls) || self.tls.mode == 'Terminate'"
+                        message: the protocol HTTPS needs the tls mode Terminate
+                      - rule: "self.protocol != 'TLS' || has(self.tls)"
+                        message: the protocol TLS needs tls
+                      - rule: "!has(self.hostname) || !(self.protocol in ['TCP', 'UDP'])"
+                        message: the protocols TCP and UDP take no hostname
                     properties:
                       name: &section
                         type: string
@@ -73,6 +85,9 @@ spec:
                         maxLength: 255
                       tls:
                         type: object
+                        x-kubernetes-validations:
+                          - rule: "self.mode != 'Terminate' || has(self.certificateRefs) && size(self.certificateRefs) > 0 || has(self.options) && size(self.options) > 0"
+                            message: the mode Terminate needs certificateRefs or options
                         properties:
                           mode: {type: string, default: Terminate, enum: [Terminate, Passthrough]}
                           certificateRefs:

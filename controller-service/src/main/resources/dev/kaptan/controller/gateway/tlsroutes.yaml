@@ -39,6 +39,9 @@ spec:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "self.all(a, self.exists_one(b, a.name == b.name && a.kind == b.kind && a.group == b.group && has(a.__namespace__) == has(b.__namespace__) && (!has(a.__namespace__) || a.__namespace__ == b.__namespace__) && (!has(a.sectionName) || !has(b.sectionName) || a.sectionName == b.sectionName)))"
+                      message: references to the same parent must each have a different sectionName
                   items: &parent
                     type: object
                     required: [name]
@@ -54,6 +57,9 @@ spec:
                   minItems: 1
                   maxItems: 1024
                   x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: "!self.exists(name, isIP(name))"
+                      message: a server name cannot be an IP address
                   items:
                     type: string
                     minLength: 1
@@ -77,9 +83,12 @@ spec:
                         items:
                           type: object
                           required: [name]
+                          x-kubernetes-validations:
+                            - rule: "has(self.port) || self.group != '' || self.kind != 'Service'"
+                              message: a reference to a Service needs a port
                           properties:
-                            group: {type: string, default: '', maxLength: 253}
-                            kind: {type: string, default: Service, minLength: 1, maxLength: 63}
+                            group: {type: string, default: '', maxLength: 253, pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$'}
+                            kind: {type: string, default: Service, minLength: 1, maxLength: 63, pattern: '^[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?$'}
                             namespace: {type: string, minLength: 1, maxLength: 63}
                             name: {type: string, minLength: 1, maxLength: 253}
                             port: *port

@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayStatus;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRouteBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.junit.jupiter.api.Test;
@@ -187,16 +186,5 @@ class GatewayApiStatusTest {
         assertThat(GatewayRoute.of(stored).withParents(status(stored, LATER).entries()))
                 .extracting("status")
                 .isNull();
-    }
-
-    /** CEL rules in a schema would make every API server start load the CEL compiler. */
-    @Test
-    void crdsHaveNoCelRules() {
-        for (var kind : GatewayApiCrds.KINDS) {
-            var definition = GatewayApiCrds.read(kind, new KubernetesSerialization());
-            assertThat(definition.getMetadata().getName())
-                    .isEqualTo(kind + ".gateway.networking.k8s.io");
-            assertThat(Serialization.asJson(definition)).doesNotContain("x-kubernetes-validations");
-        }
     }
 }

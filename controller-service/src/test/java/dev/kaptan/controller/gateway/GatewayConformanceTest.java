@@ -155,7 +155,7 @@ class GatewayConformanceTest {
                 "protocol: TLS, tls: {mode: Terminate, certificateRefs: [{name: s}]} | '' |"
                         + " Accepted=False/UnsupportedValue",
                 "protocol: TLS, tls: {mode: Passthrough}}, {name: m, port: 1, protocol: TLS,"
-                        + " hostname: b.example, tls: {mode: Terminate} | '' |"
+                        + " hostname: b.example, tls: {certificateRefs: [{name: s}]} | '' |"
                         + " Accepted=False/ProtocolConflict",
                 "protocol: x.example/other | '' | Accepted=False/UnsupportedProtocol",
                 "protocol: HTTPS, tls: {certificateRefs: [{name: none}]} | HTTPRoute GRPCRoute |"

@@ -71,7 +71,7 @@ final class RuleEvaluator {
         if (value.isNull()) {
             return;
         }
-        if (!tree.rules().isEmpty()) {
+        if (!isUnchangedConstant(tree, correlation, value) && !tree.rules().isEmpty()) {
             applyAll(tree, path, correlation, value);
         }
         tree.allOf().forEach(more -> visit(more, path, correlation, value));
@@ -81,6 +81,14 @@ final class RuleEvaluator {
         } else if (value.isObject()) {
             visitObject(tree, path, correlation, value);
         }
+    }
+
+    /** Spares the compiler for the GatewayClass, which every cluster writes as it starts. */
+    private static boolean isUnchangedConstant(
+            RuleTree tree, Correlation correlation, JsonNode value) {
+        return value.isString()
+                && tree.isOnlyImmutable()
+                && (correlation.own() == null || value.equals(correlation.own().old()));
     }
 
     private void visitObject(RuleTree tree, String path, Correlation correlation, JsonNode value) {

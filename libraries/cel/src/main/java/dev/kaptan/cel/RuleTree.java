@@ -94,6 +94,15 @@ final class RuleTree {
                 && elements == null;
     }
 
+    /** Returns whether the only rule for this value is that it must not change. */
+    boolean isOnlyImmutable() {
+        return declarations.size() == 1
+                && declarations.getFirst().rule().equals("self == oldSelf")
+                && !declarations.getFirst().isOldSelfOptional()
+                && !schema.has("format")
+                && schema.path("type").asString("").equals("string");
+    }
+
     ObjectNode schema() {
         return schema;
     }

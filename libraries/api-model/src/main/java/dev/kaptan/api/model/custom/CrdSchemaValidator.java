@@ -59,7 +59,10 @@ final class CrdSchemaValidator {
         this.rules = rules;
     }
 
-    void validate(CrdSpec spec, @Nullable CrdSpec old) {
+    /**
+     * @param compile whether to compile the CEL rules
+     */
+    void validate(CrdSpec spec, @Nullable CrdSpec old, boolean compile) {
         boolean status =
                 spec.versions().stream()
                         .anyMatch(each -> Json.at(each, "subresources", "status").isObject());
@@ -70,7 +73,7 @@ final class CrdSchemaValidator {
             if (schema.isObject()
                     && !(stored != null && SemanticEquality.isEqual(schema.value(), stored))) {
                 Field own = schema.detached();
-                validate(own, status, stored);
+                validate(own, status, stored, compile);
                 schema.addAll(own.causes());
             }
         }
@@ -84,7 +87,8 @@ final class CrdSchemaValidator {
                 .orElse(null);
     }
 
-    private void validate(Field schema, boolean status, @Nullable ObjectNode stored) {
+    private void validate(
+            Field schema, boolean status, @Nullable ObjectNode stored, boolean compile) {
         if (status) {
             validateRoot(schema);
         }
@@ -95,7 +99,7 @@ final class CrdSchemaValidator {
             List<Cause> structural = StructuralSchemaValidation.validate(schema);
             schema.addAll(structural);
             if (structural.isEmpty()) {
-                SchemaDefaultValidation.validate(schema, rules);
+                SchemaDefaultValidation.validate(schema, compile ? rules : null);
             }
         }
         SchemaKeywordValidation.validate(schema);
@@ -103,7 +107,7 @@ final class CrdSchemaValidator {
         if (!schema.hasErrors() && unsupported != null) {
             schema.invalid("", unsupported);
         }
-        if (!schema.hasErrors()) {
+        if (compile && !schema.hasErrors()) {
             schema.addAll(rules.validateExpressions(schema.object(), schema.path(), stored));
         }
     }

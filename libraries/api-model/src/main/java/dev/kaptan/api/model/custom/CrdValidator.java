@@ -3,6 +3,7 @@ package dev.kaptan.api.model.custom;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.YieldingFieldManager;
 
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +104,10 @@ public final class CrdValidator {
         prefix.invalidIf(old == null && !prefix.isEmpty() && !prefix.is(required), mismatch);
         CrdGroupAndScopeValidation.validate(spec);
         CrdVersionValidation.validate(new CrdSpec(spec));
-        schemas.validate(new CrdSpec(spec), old == null ? null : new CrdSpec(old.get("spec")));
+        schemas.validate(
+                new CrdSpec(spec),
+                old == null ? null : new CrdSpec(old.get("spec")),
+                old != null || !isBundled(crd));
         CrdNamesValidation.validateRequired(spec.get("names"));
         CrdNamesValidation.validate(spec.get("names"));
         CrdConversionValidation.validate(spec.get("conversion"));
@@ -113,6 +117,13 @@ public final class CrdValidator {
         validateStatusUpdate(crd);
         StoredVersionsValidation.validate(crd);
         ApiApprovalValidation.validate(crd, old);
+    }
+
+    /** The rules of bundled CRDs are checked by tests, so that no start compiles them (ADR 98). */
+    private static boolean isBundled(Field crd) {
+        var managers = crd.get("metadata", "managedFields").items();
+        return managers.size() == 1
+                && managers.getFirst().get("manager").is(YieldingFieldManager.NAME);
     }
 
     /**

@@ -28,13 +28,16 @@ final class SchemaDefaultValidation {
 
     private static final String INT_OR_STRING = "x-kubernetes-int-or-string";
 
-    private final ValidationRuleCompiler rules;
+    private final @Nullable ValidationRuleCompiler rules;
 
-    private SchemaDefaultValidation(ValidationRuleCompiler rules) {
+    private SchemaDefaultValidation(@Nullable ValidationRuleCompiler rules) {
         this.rules = rules;
     }
 
-    static void validate(Field schema, ValidationRuleCompiler rules) {
+    /**
+     * @param rules null to skip the CEL rules
+     */
+    static void validate(Field schema, @Nullable ValidationRuleCompiler rules) {
         new SchemaDefaultValidation(rules).validateSchema(schema, true, null);
     }
 
@@ -103,9 +106,10 @@ final class SchemaDefaultValidation {
                             null,
                             field.path()));
         }
-        if (field.errorCount() == before
+        if (rules != null
+                && field.errorCount() == before
                 && !json.findValues("x-kubernetes-validations").isEmpty()) {
-            validateCelRules(json, field);
+            validateCelRules(json, field, rules);
         }
     }
 
@@ -124,7 +128,8 @@ final class SchemaDefaultValidation {
      * Evaluates the CEL rules on a default, as a new value and as an unchanged one. Wraps it in an
      * object because the evaluator needs one.
      */
-    private void validateCelRules(JsonNode schema, Field field) {
+    private static void validateCelRules(
+            JsonNode schema, Field field, ValidationRuleCompiler rules) {
         ObjectNode whole = Json.object().put("type", "object");
         whole.putObject("properties").set("value", schema);
         ObjectNode object = Json.object().set("value", field.value());
