@@ -4,7 +4,6 @@ import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.ResolvedBackendTlsPolicy;
 import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
@@ -49,8 +48,8 @@ final class BackendTlsPolicyStatuses {
 
     /** Records that a Gateway has accepted a route. */
     void add(ObjectKey gateway, ResolvedRoute route) {
-        if (route.route().kind() == RouteKind.TLS) {
-            return; // the client's own TLS connection reaches the backend
+        if (route.route().kind().isStream()) {
+            return; // the client's own bytes reach the backend
         }
         route.rules().stream()
                 .flatMap(rule -> rule.backends().stream())

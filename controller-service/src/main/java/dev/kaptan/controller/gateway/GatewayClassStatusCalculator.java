@@ -46,7 +46,9 @@ final class GatewayClassStatusCalculator {
                     "HTTPRouteResponseHeaderModification",
                     "HTTPRouteSchemeRedirect",
                     "ReferenceGrant",
-                    "TLSRoute");
+                    "TCPRoute",
+                    "TLSRoute",
+                    "UDPRoute");
 
     private GatewayClassStatusCalculator() {}
 

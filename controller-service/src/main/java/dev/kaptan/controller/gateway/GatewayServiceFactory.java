@@ -3,6 +3,7 @@ package dev.kaptan.controller.gateway;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewaySpecAddress;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +35,15 @@ final class GatewayServiceFactory {
     static @Nullable Service desiredService(ResolvedGateway plan, @Nullable Service existing) {
         var ports =
                 plan.served().stream()
-                        .map(each -> each.listener().getPort())
+                        .map(each ->
+                                port(
+                                        each.listener().getPort(),
+                                        each.streamKind() == RouteKind.UDP ? "UDP" : "TCP",
+                                        existing))
                         .distinct()
-                        .sorted()
-                        .map(port -> port(port, existing))
+                        .sorted(
+                                Comparator.comparing(ServicePort::getPort)
+                                        .thenComparing(ServicePort::getProtocol))
                         .toList();
         if (ports.isEmpty()) {
             return null;
@@ -61,17 +68,22 @@ final class GatewayServiceFactory {
     }
 
     /** Returns the Service port for a number, reusing an existing port to keep its nodePort. */
-    private static ServicePort port(int number, @Nullable Service existing) {
+    private static ServicePort port(int number, String protocol, @Nullable Service existing) {
         return existing == null
-                ? named(number)
+                ? named(number, protocol)
                 : existing.getSpec().getPorts().stream()
-                        .filter(each -> each.getPort() == number)
+                        .filter(each ->
+                                each.getPort() == number && protocol.equals(each.getProtocol()))
                         .findFirst()
-                        .orElseGet(() -> named(number));
+                        .orElseGet(() -> named(number, protocol));
     }
 
-    private static ServicePort named(int number) {
-        return new ServicePortBuilder().withName("port-" + number).withPort(number).build();
+    private static ServicePort named(int number, String protocol) {
+        return new ServicePortBuilder()
+                .withName((protocol.equals("UDP") ? "udp-" : "port-") + number)
+                .withPort(number)
+                .withProtocol(protocol)
+                .build();
     }
 
     private static Map<String, String> labels(Gateway gateway) {

@@ -140,7 +140,7 @@ spec:
                         pattern: '^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'
                       port: &port {type: integer, format: int32, minimum: 1, maximum: 65535}
                       protocol:
-                        description: HTTP, HTTPS or TLS.
+                        description: HTTP, HTTPS, TLS, TCP or UDP.
                         type: string
                         minLength: 1
                         maxLength: 255

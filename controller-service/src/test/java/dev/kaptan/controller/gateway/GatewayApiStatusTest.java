@@ -73,7 +73,7 @@ class GatewayApiStatusTest {
                 + " Accepted=True/Accepted Programmed=False/AddressNotAssigned,"
                 + " Accepted=True/Accepted ResolvedRefs=True/ResolvedRefs"
                 + " Conflicted=False/NoConflicts Programmed=False/Pending",
-        "'{name: a, port: 80, protocol: UDP}', 10.0.0.1,"
+        "'{name: a, port: 80, protocol: SCTP}', 10.0.0.1,"
                 + " Accepted=False/ListenersNotValid Programmed=False/Invalid,"
                 + " Accepted=False/UnsupportedProtocol ResolvedRefs=True/ResolvedRefs"
                 + " Conflicted=False/NoConflicts Programmed=False/Invalid",

@@ -83,7 +83,9 @@ class GatewayConformanceTest {
                 "g",
                 """
                 gatewayClassName: kaptan, listeners: [
-                  {name: http, port: 80, protocol: HTTP, hostname: '*.example.com'},
+                  {name: tcp, port: 53, protocol: TCP},
+                {name: udp, port: 53, protocol: UDP},
+                {name: http, port: 80, protocol: HTTP, hostname: '*.example.com'},
                   {name: tls, port: 443, protocol: TLS, hostname: '*.example.com', tls: {mode: Passthrough}}]
                 """);
     }
@@ -157,6 +159,10 @@ class GatewayConformanceTest {
                 "protocol: TLS, tls: {mode: Passthrough}}, {name: m, port: 1, protocol: TLS,"
                         + " hostname: b.example, tls: {certificateRefs: [{name: s}]} | '' |"
                         + " Accepted=False/ProtocolConflict",
+                "protocol: TCP | TCPRoute | " + VALID,
+                "protocol: UDP | UDPRoute | " + VALID,
+                "protocol: TCP}, {name: m, port: 1, protocol: HTTP | TCPRoute |"
+                        + " Accepted=False/ProtocolConflict",
                 "protocol: x.example/other | '' | Accepted=False/UnsupportedProtocol",
                 "protocol: HTTPS, tls: {certificateRefs: [{name: none}]} | HTTPRoute GRPCRoute |"
                         + " ResolvedRefs=False/InvalidCertificateRef",
@@ -184,6 +190,33 @@ class GatewayConformanceTest {
                                         .map(RouteGroupKind::getKind)
                                         .toList()))
                 .isEqualTo(kinds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TCPRoute, tcp, " + VALID,
+        "TCPRoute, udp, Accepted=False/NotAllowedByListeners",
+        "TCPRoute, http, Accepted=False/NotAllowedByListeners",
+        "UDPRoute, udp, Accepted=True/Accepted ResolvedRefs=False/BackendNotFound",
+        "UDPRoute, tls, Accepted=False/NotAllowedByListeners"
+    })
+    void streamRoutesToATcpPort(String kind, String listener, String expected) {
+        awaitConditions(
+                create(
+                        kind,
+                        "parentRefs: [{name: g, sectionName: %s}], rules: [{backendRefs: [{name: a, port: 80}]}]"
+                                .formatted(listener)),
+                "parents",
+                expected);
+    }
+
+    @Test
+    void theServiceHasAPortForEachProtocol() {
+        var service = cluster.client.services().inNamespace("default").withName("gateway-g");
+        await(cluster, service::get, Objects::nonNull);
+        assertThat(service.get().getSpec().getPorts())
+                .map(port -> port.getPort() + "/" + port.getProtocol())
+                .containsExactly("53/TCP", "53/UDP", "80/TCP", "443/TCP");
     }
 
     @Test

@@ -16,7 +16,9 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1beta1.ReferenceGrant;
 
 import java.util.ArrayList;
@@ -32,9 +34,11 @@ public final class GatewayApiInformers {
     private final Informer<Gateway> gateways;
     private final Informer<HTTPRoute> httpRoutes;
 
-    // The CRDs of an older release may lack these three kinds.
+    // The CRDs of an older release may lack these kinds.
     private final Informer<GRPCRoute> grpcRoutes;
     private final Informer<TLSRoute> tlsRoutes;
+    private final Informer<TCPRoute> tcpRoutes;
+    private final Informer<UDPRoute> udpRoutes;
     private final Informer<BackendTLSPolicy> policies;
 
     /** Watches ReferenceGrants as v1beta1, which every Gateway API release serves. */
@@ -56,6 +60,8 @@ public final class GatewayApiInformers {
         this.httpRoutes = informers.of(HTTPRoute.class);
         this.grpcRoutes = informers.ofOptional(GRPCRoute.class);
         this.tlsRoutes = informers.ofOptional(TLSRoute.class);
+        this.tcpRoutes = informers.ofOptional(TCPRoute.class);
+        this.udpRoutes = informers.ofOptional(UDPRoute.class);
         this.policies = informers.ofOptional(BackendTLSPolicy.class);
         this.configMaps = new ReferencedObjects<>(() -> informers, ConfigMap.class, changed);
         this.grants = informers.of(ReferenceGrant.class);
@@ -67,6 +73,8 @@ public final class GatewayApiInformers {
                         httpRoutes,
                         grpcRoutes,
                         tlsRoutes,
+                        tcpRoutes,
+                        udpRoutes,
                         policies,
                         grants,
                         namespaces,
@@ -93,6 +101,8 @@ public final class GatewayApiInformers {
         isolation.forEach(httpRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
         isolation.forEach(grpcRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
         isolation.forEach(tlsRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
+        isolation.forEach(tcpRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
+        isolation.forEach(udpRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
         routes.sort(Comparator.comparing(GatewayRoute::object, GatewayRoute.BY_AGE));
         return routes.stream()
                 .map(route ->

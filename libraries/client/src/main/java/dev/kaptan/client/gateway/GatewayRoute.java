@@ -3,6 +3,7 @@ package dev.kaptan.client.gateway;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendRef;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRouteBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRouteStatus;
@@ -13,17 +14,22 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRouteRuleBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRouteStatus;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.ParentReference;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.RouteParentStatus;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRouteBuilder;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRouteStatus;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRouteBuilder;
-import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRouteRule;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRouteStatus;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRouteBuilder;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRouteStatus;
 
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * A route of any kind. The rules of GRPCRoutes and TLSRoutes are expressed as those of an
- * HTTPRoute, so that all kinds share their validation and status.
+ * A route of any kind. The rules of all other kinds are expressed as those of an HTTPRoute, so that
+ * all kinds share their validation and status.
  *
  * @param parents the entries of {@code status.parents}
  */
@@ -75,13 +81,35 @@ public record GatewayRoute(
                 route,
                 spec.getParentRefs(),
                 spec.getHostnames(),
-                spec.getRules().stream().map(GatewayRoute::convert).toList(),
+                spec.getRules().stream().map(rule -> ruleOf(rule.getBackendRefs())).toList(),
                 route.getStatus() == null ? List.of() : route.getStatus().getParents());
     }
 
-    private static HTTPRouteRule convert(TLSRouteRule rule) {
+    public static GatewayRoute of(TCPRoute route) {
+        var spec = route.getSpec();
+        return new GatewayRoute(
+                RouteKind.TCP,
+                route,
+                spec.getParentRefs(),
+                List.of(),
+                spec.getRules().stream().map(rule -> ruleOf(rule.getBackendRefs())).toList(),
+                route.getStatus() == null ? List.of() : route.getStatus().getParents());
+    }
+
+    public static GatewayRoute of(UDPRoute route) {
+        var spec = route.getSpec();
+        return new GatewayRoute(
+                RouteKind.UDP,
+                route,
+                spec.getParentRefs(),
+                List.of(),
+                spec.getRules().stream().map(rule -> ruleOf(rule.getBackendRefs())).toList(),
+                route.getStatus() == null ? List.of() : route.getStatus().getParents());
+    }
+
+    private static HTTPRouteRule ruleOf(List<BackendRef> backends) {
         var converted = new HTTPRouteRuleBuilder();
-        for (var backend : rule.getBackendRefs()) {
+        for (var backend : backends) {
             converted
                     .addNewBackendRef()
                     .withGroup(backend.getGroup())
@@ -117,6 +145,14 @@ public record GatewayRoute(
             case TLS ->
                     new TLSRouteBuilder((TLSRoute) object)
                             .withStatus(none ? null : new TLSRouteStatus(entries))
+                            .build();
+            case TCP ->
+                    new TCPRouteBuilder((TCPRoute) object)
+                            .withStatus(none ? null : new TCPRouteStatus(entries))
+                            .build();
+            case UDP ->
+                    new UDPRouteBuilder((UDPRoute) object)
+                            .withStatus(none ? null : new UDPRouteStatus(entries))
                             .build();
         };
     }

@@ -34,8 +34,10 @@ public record ResolvedBackend(
         if (problem != null || service == null) {
             return new ResolvedBackend(reference, key, null, problem);
         }
+        var protocol = route.kind() == RouteKind.UDP ? "UDP" : "TCP";
         for (var port : service.getSpec().getPorts()) {
-            if (port.getPort().equals(reference.getPort())) {
+            if (port.getPort().equals(reference.getPort())
+                    && protocol.equals(requireNonNullElse(port.getProtocol(), "TCP"))) {
                 return new ResolvedBackend(reference, key, port, null);
             }
         }
@@ -45,7 +47,8 @@ public record ResolvedBackend(
                 null,
                 new GatewayProblem(
                         "BackendNotFound",
-                        "Service %s has no port %s".formatted(key, reference.getPort())));
+                        "Service %s has no %s port %s"
+                                .formatted(key, protocol, reference.getPort())));
     }
 
     /** Returns the number of the Service port. */

@@ -72,9 +72,16 @@ public record ResolvedListener(
         return conflict == null && rejection == null && (!secure || certificate != null);
     }
 
-    /** Returns whether the listener relays TLS connections without decrypting them. */
-    public boolean isPassthrough() {
-        return isPassthrough(listener);
+    /** Returns the kind of route whose traffic the listener relays unread, or null for HTTP. */
+    public @Nullable RouteKind streamKind() {
+        return kindsOfProtocol(listener).stream()
+                .filter(RouteKind::isStream)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isUdp(Listener listener) {
+        return "UDP".equalsIgnoreCase(listener.getProtocol());
     }
 
     private static boolean isPassthrough(Listener listener) {
@@ -110,6 +117,8 @@ public record ResolvedListener(
     private static List<RouteKind> kindsOfProtocol(Listener listener) {
         return switch (listener.getProtocol().toUpperCase(Locale.ROOT)) {
             case "HTTP", "HTTPS" -> List.of(RouteKind.HTTP, RouteKind.GRPC);
+            case "TCP" -> List.of(RouteKind.TCP);
+            case "UDP" -> List.of(RouteKind.UDP);
             default -> isPassthrough(listener) ? List.of(RouteKind.TLS) : List.of();
         };
     }
@@ -137,7 +146,9 @@ public record ResolvedListener(
 
     private static @Nullable GatewayProblem conflict(Listener listener, List<Listener> all) {
         for (var other : all) {
-            if (other == listener || !other.getPort().equals(listener.getPort())) {
+            if (other == listener
+                    || !other.getPort().equals(listener.getPort())
+                    || isUdp(other) != isUdp(listener)) {
                 continue;
             }
             if (!protocol(other).equalsIgnoreCase(protocol(listener))) {
@@ -166,10 +177,10 @@ public record ResolvedListener(
                     ? selectorProblem(listener)
                     : GatewayProblem.unsupported("protocol TLS without tls.mode Passthrough");
         }
-        if (!secure && !"HTTP".equalsIgnoreCase(listener.getProtocol())) {
+        if (kindsOfProtocol(listener).isEmpty()) {
             return new GatewayProblem(
                     "UnsupportedProtocol",
-                    "protocol %s is not supported, only HTTP, HTTPS and TLS"
+                    "protocol %s is not supported, only HTTP, HTTPS, TLS, TCP and UDP"
                             .formatted(listener.getProtocol()));
         }
         var tls = listener.getTls();

@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.RouteGroupKind;
 public enum RouteKind {
     HTTP("HTTPRoute"),
     GRPC("GRPCRoute"),
-    TLS("TLSRoute");
+    TLS("TLSRoute"),
+    TCP("TCPRoute"),
+    UDP("UDPRoute");
 
     private final String kind;
 
@@ -19,6 +21,11 @@ public enum RouteKind {
     /** Returns the kind's name in the API. */
     public String kind() {
         return kind;
+    }
+
+    /** Returns whether the proxy relays the traffic without reading it. */
+    public boolean isStream() {
+        return this != HTTP && this != GRPC;
     }
 
     boolean isNamedBy(RouteGroupKind name) {

@@ -154,7 +154,7 @@ class ResolvedGatewayTest {
     @ParameterizedTest
     @CsvSource({
         "'{name: a, port: 80, protocol: HTTP}', , , ",
-        "'{name: a, port: 80, protocol: TCP}', , UnsupportedProtocol, ",
+        "'{name: a, port: 80, protocol: SCTP}', , UnsupportedProtocol, ",
         "'{name: a, port: 1, protocol: HTTP}', ProtocolConflict, , ",
         "'{name: a, port: 2, protocol: HTTP}', HostnameConflict, , ",
         "'{name: a, port: 2, protocol: HTTP, hostname: h.example}', , , ",

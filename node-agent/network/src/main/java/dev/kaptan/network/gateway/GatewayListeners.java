@@ -3,14 +3,13 @@ package dev.kaptan.network.gateway;
 import static java.util.Objects.requireNonNull;
 
 import dev.kaptan.client.gateway.HostnameMatcher;
-import dev.kaptan.network.http.BackendSelector;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.LocalhostPortChecker;
+import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.network.http.SniKeyManager;
+import dev.kaptan.network.http.StreamRouter;
 import dev.kaptan.network.http.TlsCertificate;
-import dev.kaptan.network.passthrough.ServerNameRouter;
-import dev.kaptan.network.passthrough.TlsPassthroughServer;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -19,17 +18,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** The open ports of one Gateway on this host. Not thread-safe. */
 final class GatewayListeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayListeners.class);
+
+    /** A port of the Gateway. TCP and UDP listeners can share a number. */
+    record Port(int number, boolean udp) {
+        @Override
+        public String toString() {
+            return udp ? number + "/UDP" : Integer.toString(number);
+        }
+    }
 
     /** What a port serves. */
     sealed interface PortConfig {
@@ -54,7 +63,11 @@ final class GatewayListeners {
             }
         }
 
-        record Passthrough(ServerNameRouter router) implements PortConfig {}
+        record Passthrough(StreamRouter router) implements PortConfig {}
+
+        record Tcp(StreamRouter router) implements PortConfig {}
+
+        record Udp(StreamRouter router) implements PortConfig {}
     }
 
     /** A listening port, whose configuration can be replaced by one of the same type. */
@@ -62,23 +75,18 @@ final class GatewayListeners {
 
     private final ObjectKey service;
     private final HttpProxyServer server;
-    private final BackendSelector passthroughBackends;
+
     private final ServiceProxy serviceProxy;
-    private final Map<Integer, OpenPort> ports = new HashMap<>();
+    private final Map<Port, OpenPort> ports = new HashMap<>();
     private List<String> addresses = List.of();
 
     /**
      * Creates the listeners of a Gateway.
      *
      * @param service the Gateway's Service, whose traffic is routed to the listeners
-     * @param passthroughBackends selects the Pods for connections that are not decrypted
      */
-    GatewayListeners(
-            ObjectKey service,
-            HttpProxyServer server,
-            BackendSelector passthroughBackends,
-            ServiceProxy serviceProxy) {
-        this.passthroughBackends = passthroughBackends;
+    GatewayListeners(ObjectKey service, HttpProxyServer server, ServiceProxy serviceProxy) {
+
         this.service = service;
         this.server = server;
         this.serviceProxy = serviceProxy;
@@ -87,8 +95,8 @@ final class GatewayListeners {
     /**
      * Opens, updates and closes ports to match the desired configuration, keyed by Gateway port.
      */
-    void update(Map<Integer, PortConfig> desired) {
-        var changed = new HashSet<Integer>();
+    void update(Map<Port, PortConfig> desired) {
+        var changed = new HashSet<Port>();
         for (var number : List.copyOf(ports.keySet())) {
             var port = ports.get(number);
             var portConfig = desired.get(number);
@@ -100,7 +108,7 @@ final class GatewayListeners {
                 changed.add(number);
             }
         }
-        var added = new HashSet<Integer>();
+        var added = new HashSet<Port>();
         desired.forEach((number, portConfig) -> {
             var port = ports.get(number);
             if (port == null) {
@@ -112,8 +120,14 @@ final class GatewayListeners {
         });
         if (!changed.isEmpty() || !added.isEmpty()) {
             added.removeAll(changed); // this Gateway already listens on them
+            // The service proxy itself leaves the UDP ports of this host's programs alone.
             addresses =
-                    LocalhostPortChecker.addresses(addresses.isEmpty() ? ports.keySet() : added);
+                    LocalhostPortChecker.addresses(
+                            (addresses.isEmpty() ? ports.keySet() : added)
+                                    .stream()
+                                            .filter(port -> !port.udp())
+                                            .map(Port::number)
+                                            .toList());
             registerWithServiceProxy();
         }
     }
@@ -137,7 +151,25 @@ final class GatewayListeners {
                                     name ->
                                             current(config, PortConfig.Https.class)
                                                     .listenerOf(name)));
-            case PortConfig.Passthrough _ -> openPassthrough(config);
+            case PortConfig.Passthrough _ ->
+                    tcp(
+                            config,
+                            server.openPassthrough(
+                                    following(() ->
+                                            current(config, PortConfig.Passthrough.class)
+                                                    .router())));
+            case PortConfig.Tcp _ ->
+                    tcp(
+                            config,
+                            server.openTcp(
+                                    following(
+                                            () -> current(config, PortConfig.Tcp.class).router())));
+            case PortConfig.Udp _ -> {
+                int local =
+                        server.openUdp(
+                                following(() -> current(config, PortConfig.Udp.class).router()));
+                yield new OpenPort(local, config, () -> server.closeUdp(local));
+            }
         };
     }
 
@@ -145,17 +177,25 @@ final class GatewayListeners {
             AtomicReference<PortConfig> config,
             HttpRouter router,
             @Nullable SniKeyManager certificates) {
-        int local = server.open(router, certificates);
+        return tcp(config, server.open(router, certificates));
+    }
+
+    private OpenPort tcp(AtomicReference<PortConfig> config, int local) {
         return new OpenPort(local, config, () -> server.close(local));
     }
 
-    private OpenPort openPassthrough(AtomicReference<PortConfig> config) {
-        var relay =
-                new TlsPassthroughServer(
-                        name -> current(config, PortConfig.Passthrough.class).router().route(name),
-                        passthroughBackends,
-                        serviceProxy.bridgeAddress());
-        return new OpenPort(relay.port(), config, relay::close);
+    private static StreamRouter following(Supplier<StreamRouter> current) {
+        return new StreamRouter() {
+            @Override
+            public @Nullable ServiceBackend route(String serverName, InetAddress client) {
+                return current.get().route(serverName, client);
+            }
+
+            @Override
+            public boolean keeps(ServiceBackend backend) {
+                return current.get().keeps(backend);
+            }
+        };
     }
 
     private static <T extends PortConfig> T current(
@@ -164,9 +204,10 @@ final class GatewayListeners {
     }
 
     private void registerWithServiceProxy() {
-        var locals = new HashMap<Integer, Integer>();
-        ports.forEach((number, port) -> locals.put(number, port.local()));
-        serviceProxy.serve(service, new HostProxyEndpoint(locals, addresses));
+        var tcp = new HashMap<Integer, Integer>();
+        var udp = new HashMap<Integer, Integer>();
+        ports.forEach((port, open) -> (port.udp() ? udp : tcp).put(port.number(), open.local()));
+        serviceProxy.serve(service, new HostProxyEndpoint(tcp, udp, addresses));
         LOG.info(
                 "{} is served at ports {}{}",
                 service,

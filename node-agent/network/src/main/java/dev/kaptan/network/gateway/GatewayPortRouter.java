@@ -7,7 +7,6 @@ import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.gateway.RouteAttachment;
-import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
@@ -67,7 +66,7 @@ final class GatewayPortRouter implements HttpRouter {
             ObjectIsolation<HasMetadata> isolation) {
         var ports = new HashMap<Integer, GatewayPortRouter>();
         for (var listener : gateway.served()) {
-            if (listener.isPassthrough()) {
+            if (listener.streamKind() != null) {
                 continue;
             }
             ports.computeIfAbsent(listener.listener().getPort(), absent -> new GatewayPortRouter())
@@ -86,7 +85,7 @@ final class GatewayPortRouter implements HttpRouter {
                     route.route().object(),
                     () -> {
                         var taken = attachedListeners(route.route(), gateway, references);
-                        if (!taken.isEmpty() && route.route().kind() != RouteKind.TLS) {
+                        if (!taken.isEmpty() && !route.route().kind().isStream()) {
                             add(route, taken, ports, policies, random);
                         }
                     });

@@ -11,13 +11,14 @@ import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.network.event.WarningEventReporter;
-import dev.kaptan.network.http.BackendSelector;
 import dev.kaptan.network.http.EndpointBalancer;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.NetworkPolicyCheck;
+import dev.kaptan.network.http.StreamRouter;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.ServiceProxy;
@@ -56,10 +57,7 @@ public final class GatewayProxy implements AutoCloseable {
     }
 
     /** The HTTP server and per-Gateway listeners, which exist only while a Gateway is served. */
-    private record ActiveProxy(
-            HttpProxyServer server,
-            BackendSelector passthroughBackends,
-            Map<String, GatewayListeners> gateways) {}
+    private record ActiveProxy(HttpProxyServer server, Map<String, GatewayListeners> gateways) {}
 
     private final SharedInformers informers;
     private final Supplier<SharedInformers> clusterInformers;
@@ -193,7 +191,6 @@ public final class GatewayProxy implements AutoCloseable {
                                                             GatewayServiceMetadata.keyOf(
                                                                     plan.gateway()),
                                                             now.server(),
-                                                            now.passthroughBackends(),
                                                             serviceProxy))
                                     .update(contents);
                             served.add(uid);
@@ -213,27 +210,39 @@ public final class GatewayProxy implements AutoCloseable {
         }
     }
 
-    private Map<Integer, GatewayListeners.PortConfig> ports(
+    private Map<GatewayListeners.Port, GatewayListeners.PortConfig> ports(
             ResolvedGateway plan,
             List<ResolvedRoute> routes,
             GatewayReferenceResolver references,
             BackendTlsPolicies policies) {
         IntUnaryOperator random = bound -> ThreadLocalRandom.current().nextInt(bound);
-        var ports = new HashMap<Integer, GatewayListeners.PortConfig>();
+        var ports = new HashMap<GatewayListeners.Port, GatewayListeners.PortConfig>();
         GatewayPortRouter.of(plan, routes, references, policies, random, isolation)
                 .forEach((port, router) -> {
                     var identities = identities(plan, port);
                     ports.put(
-                            port,
+                            new GatewayListeners.Port(port, false),
                             identities == null
                                     ? new GatewayListeners.PortConfig.Http(router)
                                     : new GatewayListeners.PortConfig.Https(
                                             router, identities, hostnames(plan, port)));
                 });
-        TlsPortRouter.of(plan, routes, references, random, isolation)
-                .forEach((port, router) ->
-                        ports.put(port, new GatewayListeners.PortConfig.Passthrough(router)));
+        for (var kind : List.of(RouteKind.TLS, RouteKind.TCP, RouteKind.UDP)) {
+            StreamPortRouter.of(kind, plan, routes, references, random, isolation)
+                    .forEach((port, router) ->
+                            ports.put(
+                                    new GatewayListeners.Port(port, kind == RouteKind.UDP),
+                                    streamConfig(kind, router)));
+        }
         return ports;
+    }
+
+    private static GatewayListeners.PortConfig streamConfig(RouteKind kind, StreamRouter router) {
+        return switch (kind) {
+            case TCP -> new GatewayListeners.PortConfig.Tcp(router);
+            case UDP -> new GatewayListeners.PortConfig.Udp(router);
+            default -> new GatewayListeners.PortConfig.Passthrough(router);
+        };
     }
 
     private static Set<String> hostnames(ResolvedGateway plan, int port) {
@@ -262,7 +271,7 @@ public final class GatewayProxy implements AutoCloseable {
             var server =
                     new HttpProxyServer(pods, policyCheck)
                             .listeningAt(serviceProxy.bridgeAddress());
-            now = new ActiveProxy(server, pods.allowedBy(policyCheck), new HashMap<>());
+            now = new ActiveProxy(server, new HashMap<>());
             activeProxy = now;
         }
         return now;

@@ -1,5 +1,6 @@
 package dev.kaptan.network.http;
 
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -18,5 +19,10 @@ public record BackendEndpoint(
 
     public BackendEndpoint(String address, int port) {
         this(address, port, BackendProtocol.HTTP);
+    }
+
+    /** Returns a number that identifies the address and port, and is the same on every host. */
+    public long id() {
+        return new SplittableRandom((long) address.hashCode() << Integer.SIZE | port).nextLong();
     }
 }

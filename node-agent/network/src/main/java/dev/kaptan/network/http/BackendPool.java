@@ -1,5 +1,6 @@
 package dev.kaptan.network.http;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
@@ -57,6 +58,14 @@ final class BackendPool {
             }
         }
         return null;
+    }
+
+    /** Opens a plain TCP connection, which is never pooled. */
+    Future<Channel> connect(BackendEndpoint endpoint) {
+        return connector.connect(
+                loop,
+                new BackendAddress(endpoint.address(), endpoint.port(), BackendProtocol.HTTP, null),
+                ProxyTimeouts.DEFAULTS.connect());
     }
 
     /** Opens a new HTTP/1.1 connection or HTTP/2 stream. */

@@ -60,15 +60,25 @@ public final class EndpointBalancer implements BackendSelector {
     @Override
     public @Nullable BackendEndpoint choose(
             ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
+        var preferred = serviceBackend.preferred();
         var all =
                 cachedServers
                         .computeIfAbsent(
                                 serviceBackend.service(), absent -> new ConcurrentHashMap<>())
-                        .computeIfAbsent(serviceBackend, this::servers);
+                        .computeIfAbsent(
+                                preferred == null
+                                        ? serviceBackend
+                                        : serviceBackend.preferring(null),
+                                this::servers);
         var left =
                 tried.isEmpty() ? all : all.stream().filter(each -> !tried.contains(each)).toList();
         if (left.isEmpty()) {
             return null;
+        }
+        for (int i = 0; preferred != null && i < left.size(); i++) {
+            if (left.get(i).id() == preferred) {
+                return left.get(i);
+            }
         }
         var one = left.get(random.nextInt(left.size()));
         var other = left.get(random.nextInt(left.size()));

@@ -263,7 +263,7 @@ final class ForwardedRequest {
             var upgraded = requireNonNull(backend).channel();
             backend = null;
             exchange.cancel();
-            UpgradedConnection.join(client.channel, upgraded);
+            ByteRelay.join(client.channel, upgraded);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.network.http;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -10,16 +11,19 @@ import io.netty.util.concurrent.EventExecutor;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /**
- * Runs HTTP reverse proxies on ephemeral loopback ports. Each port speaks HTTP/1.1 and HTTP/2. A
- * request and its connection to the Pod stay on one event loop, so relaying needs no locks.
- * Thread-safe.
+ * Runs HTTP reverse proxies on ephemeral loopback ports. Each port speaks HTTP/1.1 and HTTP/2, or
+ * relays TLS, TCP or UDP unread. A request and its connection to the Pod stay on one event loop, so
+ * relaying needs no locks. Thread-safe.
  */
 public final class HttpProxyServer implements AutoCloseable {
 
@@ -32,6 +36,11 @@ public final class HttpProxyServer implements AutoCloseable {
     private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
     private static final int STOP_SECONDS = 5;
 
+    private static final HttpRouter NO_HTTP =
+            _ -> {
+                throw new IllegalStateException("the port does not serve HTTP");
+            };
+
     private final BackendSelector backendSelector;
     private final Duration bodyTimeout;
     private final ChannelBudget budget;
@@ -40,6 +49,7 @@ public final class HttpProxyServer implements AutoCloseable {
                     THREADS, new DefaultThreadFactory("proxy", true), NioIoHandler.newFactory());
     private final Map<EventExecutor, BackendPool> pools = new HashMap<>();
     private final Map<Integer, ProxyListener> open = new ConcurrentHashMap<>();
+    private final Map<Integer, ProxyListener> openUdp = new ConcurrentHashMap<>();
     private volatile @Nullable String bridgeAddress;
 
     /**
@@ -91,32 +101,83 @@ public final class HttpProxyServer implements AutoCloseable {
      * @throws IllegalStateException if it cannot listen
      */
     public int open(HttpRouter router, @Nullable SniKeyManager certificates) {
+        return listen(router, certificates != null, false, ProxyListener.http(certificates));
+    }
+
+    /** Starts a server that relays TLS connections by their server name, and returns its port. */
+    public int openPassthrough(StreamRouter router) {
+        return listen(
+                NO_HTTP,
+                true,
+                false,
+                (channel, context) ->
+                        channel.pipeline()
+                                .addLast(
+                                        new ServerNameDecoder(name ->
+                                                StreamConnector.install(
+                                                        channel,
+                                                        context,
+                                                        router.route(name, clientOf(channel))))));
+    }
+
+    /** Starts a server that relays TCP connections, and returns its port. */
+    public int openTcp(StreamRouter router) {
+        return listen(
+                NO_HTTP,
+                false,
+                false,
+                (channel, context) ->
+                        StreamConnector.install(
+                                channel, context, router.route("", clientOf(channel))));
+    }
+
+    /** Starts a server that relays UDP datagrams, and returns its port. */
+    public int openUdp(StreamRouter router) {
+        return listen(
+                NO_HTTP,
+                false,
+                true,
+                (socket, context) ->
+                        socket.pipeline().addLast(new DatagramRelay(socket, context, router)));
+    }
+
+    private static InetAddress clientOf(Channel channel) {
+        return ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    }
+
+    private int listen(
+            HttpRouter router,
+            boolean secure,
+            boolean udp,
+            BiConsumer<Channel, ProxyContext> setUp) {
         var contexts = new HashMap<EventExecutor, ProxyContext>();
         pools.forEach((loop, pool) -> {
             var waiting = new WaitingClients(loop, budget);
             contexts.put(
                     loop,
                     new ProxyContext(
-                            router,
-                            certificates != null,
-                            backendSelector,
-                            pool,
-                            waiting,
-                            budget,
-                            bodyTimeout));
+                            router, secure, backendSelector, pool, waiting, budget, bodyTimeout));
         });
         try {
-            var listener = new ProxyListener(loops, contexts, certificates, bridgeAddress);
-            open.put(listener.port(), listener);
+            var listener = new ProxyListener(loops, contexts, udp, setUp, bridgeAddress);
+            (udp ? openUdp : open).put(listener.port(), listener);
             return listener.port();
         } catch (IOException e) {
             throw new IllegalStateException("the HTTP proxy failed to listen", e);
         }
     }
 
-    /** Stops the server that {@link #open} started on this port, and closes its connections. */
+    /** Stops the server on a TCP port, and closes its connections. */
     public void close(int port) {
-        var listener = open.remove(port);
+        stop(open.remove(port));
+    }
+
+    /** Stops the server on a UDP port, and ends its flows. */
+    public void closeUdp(int port) {
+        stop(openUdp.remove(port));
+    }
+
+    private static void stop(@Nullable ProxyListener listener) {
         if (listener != null) {
             listener.close();
         }
@@ -125,6 +186,7 @@ public final class HttpProxyServer implements AutoCloseable {
     @Override
     public void close() {
         open.keySet().forEach(this::close);
+        openUdp.keySet().forEach(this::closeUdp);
         loops.shutdownGracefully(0, STOP_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(STOP_SECONDS, TimeUnit.SECONDS);
     }

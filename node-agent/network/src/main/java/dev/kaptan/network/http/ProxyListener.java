@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.kaptan.service.RetryingSocketBinder;
 
+import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
@@ -22,44 +23,51 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
-/** Accepts the connections of one port, on loopback and on the Pod bridge. */
+/** Accepts the connections or datagrams of one port, on loopback and on the Pod bridge. */
 final class ProxyListener {
 
     private static final List<String> PROTOCOLS =
             List.of(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1);
 
     private final Map<EventExecutor, ProxyContext> contexts;
-    private final @Nullable SSLContext tls;
+    private final BiConsumer<Channel, ProxyContext> setUp;
     private final ChannelGroup channels;
-    private final ServerBootstrap bootstrap;
+    private final AbstractBootstrap<?, ?> bootstrap;
     private final int port;
     private final @Nullable RetryingSocketBinder bridge;
 
     /**
      * Starts listening.
      *
-     * @param certificates the certificates for HTTPS, or null for plain HTTP
+     * @param setUp adds the handlers to a client's connection, or to a UDP socket
      * @param bridgeAddress a second address, which the host may not have yet
      */
     ProxyListener(
             EventLoopGroup loops,
             Map<EventExecutor, ProxyContext> contexts,
-            @Nullable SniKeyManager certificates,
+            boolean udp,
+            BiConsumer<Channel, ProxyContext> setUp,
             @Nullable String bridgeAddress)
             throws IOException {
         this.contexts = contexts;
-        this.tls = certificates == null ? null : tls(certificates);
+        this.setUp = setUp;
         this.channels = new DefaultChannelGroup(loops.next(), true);
         this.bootstrap =
-                new ServerBootstrap()
-                        .group(loops)
-                        .channel(NioServerSocketChannel.class)
-                        .childHandler(ProxyChannels.initializer(this::accept));
+                udp
+                        ? DatagramRelay.bootstrap(loops)
+                                .handler(
+                                        ProxyChannels.initializer(
+                                                socket -> setUp.accept(socket, contextOf(socket))))
+                        : new ServerBootstrap()
+                                .group(loops)
+                                .channel(NioServerSocketChannel.class)
+                                .childHandler(ProxyChannels.initializer(this::accept));
         var loopback = bind(new InetSocketAddress("127.0.0.1", 0));
         this.port = ((InetSocketAddress) loopback.localAddress()).getPort();
         this.bridge =
@@ -83,18 +91,30 @@ final class ProxyListener {
         return bound.channel();
     }
 
+    private ProxyContext contextOf(Channel channel) {
+        return requireNonNull(contexts.get(channel.eventLoop()));
+    }
+
     private void accept(Channel channel) {
-        var context = requireNonNull(contexts.get(channel.eventLoop()));
+        var context = contextOf(channel);
         channels.add(channel);
         if (!context.waiting().admit(channel)) {
             ProxyChannels.close(channel);
             return;
         }
         ProxyChannels.probeWhenIdle(channel);
-        if (tls != null) {
-            channel.pipeline().addLast(new SslHandler(engine(tls)));
-        }
-        channel.pipeline().addLast(new HttpVersionDetector(context));
+        setUp.accept(channel, context);
+    }
+
+    /** Returns the set-up for HTTPS, or for plain HTTP if there are no certificates. */
+    static BiConsumer<Channel, ProxyContext> http(@Nullable SniKeyManager certificates) {
+        var tls = certificates == null ? null : tls(certificates);
+        return (channel, context) -> {
+            if (tls != null) {
+                channel.pipeline().addLast(new SslHandler(engine(tls)));
+            }
+            channel.pipeline().addLast(new HttpVersionDetector(context));
+        };
     }
 
     private static SSLEngine engine(SSLContext tls) {

@@ -1,5 +1,7 @@
 package dev.kaptan.network.http;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -12,13 +14,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the port name, or null if it is given by number
  * @param number the port number, or 0 if it is given by name
+ * @param preferred the {@link BackendEndpoint#id} of the endpoint to select while it is ready
  */
-public record ServiceBackend(ObjectKey service, @Nullable String name, int number) {
+public record ServiceBackend(
+        ObjectKey service,
+        @Nullable String name,
+        int number,
+        boolean udp,
+        @Nullable Long preferred) {
+    public ServiceBackend(ObjectKey service, @Nullable String name, int number) {
+        this(service, name, number, false, null);
+    }
 
-    /** Returns the TCP port of the Service that this backend names, or null if it has none. */
+    public ServiceBackend preferring(@Nullable Long endpoint) {
+        return new ServiceBackend(service, name, number, udp, endpoint);
+    }
+
+    /** Returns the port of the Service that this backend names, or null if it has none. */
     @Nullable ServicePort portOf(Service named) {
         return named.getSpec().getPorts().stream()
-                .filter(port -> port.getProtocol() == null || port.getProtocol().equals("TCP"))
+                .filter(port ->
+                        requireNonNullElse(port.getProtocol(), "TCP").equals(udp ? "UDP" : "TCP"))
                 .filter(port ->
                         name == null ? port.getPort() == number : name.equals(port.getName()))
                 .findFirst()

@@ -10,16 +10,23 @@ import java.util.stream.Stream;
  * An HTTP proxy on this host (Ingress or Gateway) that receives the traffic of a Service with no
  * endpoints.
  *
- * @param ports the proxy's ports on the Pod bridge address, by Service port
+ * @param ports the proxy's TCP ports on the Pod bridge address, by Service port
+ * @param udpPorts the same for UDP
  * @param addresses additional host addresses on which the Service is reachable
  */
-public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addresses) {
+public record HostProxyEndpoint(
+        Map<Integer, Integer> ports, Map<Integer, Integer> udpPorts, List<String> addresses) {
 
     static final HostProxyEndpoint NONE = new HostProxyEndpoint(Map.of(), List.of());
 
     public HostProxyEndpoint {
         ports = Map.copyOf(ports);
+        udpPorts = Map.copyOf(udpPorts);
         addresses = List.copyOf(addresses);
+    }
+
+    public HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addresses) {
+        this(ports, Map.of(), addresses);
     }
 
     /** Adds an address for other hosts, if the proxy has its ports on {@code localhost}. */
@@ -28,6 +35,7 @@ public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addres
                 ? this
                 : new HostProxyEndpoint(
                         ports,
+                        udpPorts,
                         Stream.concat(addresses.stream(), Stream.of(address)).distinct().toList());
     }
 

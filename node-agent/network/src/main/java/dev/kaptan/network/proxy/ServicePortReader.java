@@ -6,6 +6,7 @@ import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
@@ -106,7 +107,7 @@ final class ServicePortReader {
                             port.getProtocol(),
                             limits.endpointsPerPort(),
                             () -> truncated.set(true));
-            var all = orHostServer(own, port.getPort(), addresses, server);
+            var all = orHostServer(own, port, addresses, server);
             ports.add(
                     new ServicePortInfo(
                             ServiceEndpoints.protocol(port.getProtocol()),
@@ -180,14 +181,15 @@ final class ServicePortReader {
 
     private List<ProxyEndpoint> orHostServer(
             List<ProxyEndpoint> endpoints,
-            int port,
+            ServicePort port,
             List<String> addresses,
             HostProxyEndpoint server) {
         var dns = settings.dns();
         Integer listening =
-                port == DNS && dns != null && addresses.contains(dns.address())
+                port.getPort() == DNS && dns != null && addresses.contains(dns.address())
                         ? Integer.valueOf(dns.port())
-                        : server.ports().get(port);
+                        : ("UDP".equals(port.getProtocol()) ? server.udpPorts() : server.ports())
+                                .get(port.getPort());
         return endpoints.isEmpty() && listening != null
                 ? List.of(
                         new ProxyEndpoint(

@@ -7,10 +7,13 @@ import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -18,10 +21,13 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRoute;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,8 +39,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Tests GRPCRoutes, TLSRoutes and BackendTLSPolicies with the results that the Gateway API's
- * conformance cases expect.
+ * Tests the routes other than HTTPRoutes, and BackendTLSPolicies with the results that the Gateway
+ * API's conformance cases expect.
  */
 class RouteKindsTest {
 
@@ -201,22 +207,56 @@ class RouteKindsTest {
         tls("any", "missing", "gone.org");
         http("rules: [{matches: [{}], backendRefs: [{name: web, port: 80}]}]");
         var backend =
-                TlsPortRouter.of(
-                                gateway(),
-                                resolved(),
-                                REFERENCES,
-                                bound -> 0,
-                                ObjectIsolation.logging("test"))
+                streamPorts(RouteKind.TLS)
                         .get(1)
-                        .route(serverName);
+                        .route(serverName, InetAddress.getLoopbackAddress());
         assertThat(backend == null ? null : backend.service().name()).isEqualTo(expected);
         assertThat(httpPorts()).isEmpty();
     }
 
+    @Test
+    void theOldestTcpAndUdpRoutesShareAPortNumber() {
+        listeners =
+                "{name: tcp, port: 1, protocol: TCP}, {name: udp, port: 1, protocol: UDP}, {name:"
+                        + " idle, port: 2, protocol: TCP}";
+        var spec =
+                "parentRefs: [{name: g, port: 1}], rules: [{backendRefs: [{name: drained, port: 80,"
+                        + " weight: 0}, {name: %s, port: 80}]}]";
+        routes.add(GatewayRoute.of(object(TCPRoute.class, spec.formatted("tcp"))));
+        routes.add(GatewayRoute.of(object(TCPRoute.class, spec.formatted("newer"))));
+        routes.add(GatewayRoute.of(object(UDPRoute.class, spec.formatted("udp"))));
+        var client = InetAddress.getLoopbackAddress();
+        var udp = new ServiceBackend(new ObjectKey("n", "udp"), null, 80, true, null);
+
+        assertThat(streamPorts(RouteKind.TCP).get(1).route("", client))
+                .isEqualTo(new ServiceBackend(new ObjectKey("n", "tcp"), null, 80));
+        assertThat(streamPorts(RouteKind.TCP).get(2).route("", client)).isNull();
+        assertThat(streamPorts(RouteKind.UDP)).containsOnlyKeys(1);
+        var router = streamPorts(RouteKind.UDP).get(1);
+        assertThat(router.route("", client)).isEqualTo(udp);
+        assertThat(router.keeps(udp)).isTrue();
+        assertThat(
+                        router.keeps(
+                                new ServiceBackend(
+                                        new ObjectKey("n", "drained"), null, 80, true, null)))
+                .isFalse();
+        assertThat(httpPorts()).isEmpty();
+    }
+
+    private Map<Integer, StreamPortRouter> streamPorts(RouteKind kind) {
+        return StreamPortRouter.of(
+                kind,
+                gateway(),
+                resolved(),
+                REFERENCES,
+                bound -> 0,
+                ObjectIsolation.logging("test"));
+    }
+
     private static Service service() {
         return Serialization.unmarshal(
-                "spec: {ports: [{name: plain, port: 80}, {name: secure, port: 443, appProtocol:"
-                        + " https}]}",
+                "spec: {ports: [{name: udp, port: 80, protocol: UDP}, {name: plain, port: 80},"
+                        + " {name: secure, port: 443, appProtocol: https}]}",
                 Service.class);
     }
 

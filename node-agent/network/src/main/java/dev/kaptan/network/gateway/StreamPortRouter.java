@@ -2,17 +2,20 @@ package dev.kaptan.network.gateway;
 
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.HostnameMatcher;
+import dev.kaptan.client.gateway.ResolvedBackend;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.client.gateway.ResolvedRouteRule;
 import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.ServiceBackend;
-import dev.kaptan.network.passthrough.ServerNameRouter;
+import dev.kaptan.network.http.StreamRouter;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,41 +23,43 @@ import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Routes the connections on one passthrough port of a Gateway by their server name. Only the
- * listener with the most specific hostname handles a connection. Within it, the most specific route
- * hostname wins, then the oldest route.
+ * Routes the streams on one TLS, TCP or UDP port of a Gateway, by their server name if they have
+ * one. Only the listener with the most specific hostname handles a connection. Within it, the most
+ * specific route hostname wins, then the oldest route.
  */
-final class TlsPortRouter implements ServerNameRouter {
+final class StreamPortRouter implements StreamRouter {
 
     /** The routes by listener hostname and then by route hostname. */
     private final Map<String, Map<String, ResolvedRoute>> listeners = new HashMap<>();
 
     private final IntUnaryOperator random;
 
-    private TlsPortRouter(IntUnaryOperator random) {
+    private StreamPortRouter(IntUnaryOperator random) {
         this.random = random;
     }
 
     /**
-     * Builds a router for each passthrough port.
+     * Builds a router for each port whose listeners take a kind of route.
      *
      * @param routes oldest first
      * @param random returns a random number below its argument
      */
-    static Map<Integer, TlsPortRouter> of(
+    static Map<Integer, StreamPortRouter> of(
+            RouteKind kind,
             ResolvedGateway gateway,
             List<ResolvedRoute> routes,
             GatewayReferenceResolver references,
             IntUnaryOperator random,
             ObjectIsolation<HasMetadata> isolation) {
-        var ports = new HashMap<Integer, TlsPortRouter>();
+        var ports = new HashMap<Integer, StreamPortRouter>();
         var rules = new HashMap<String, Map<String, ResolvedRoute>>();
         for (var listener : gateway.served()) {
-            if (listener.isPassthrough()) {
+            if (listener.streamKind() == kind) {
                 var byHost = new HashMap<String, ResolvedRoute>();
                 rules.put(listener.listener().getName(), byHost);
                 ports.computeIfAbsent(
-                                listener.listener().getPort(), absent -> new TlsPortRouter(random))
+                                listener.listener().getPort(),
+                                absent -> new StreamPortRouter(random))
                         .listeners
                         .put(listener.host(), byHost);
             }
@@ -67,7 +72,7 @@ final class TlsPortRouter implements ServerNameRouter {
             }
         }
         for (var route : routes) {
-            if (route.route().kind() == RouteKind.TLS) {
+            if (route.route().kind() == kind) {
                 isolation.run(
                         route.route().object(),
                         () -> {
@@ -86,17 +91,36 @@ final class TlsPortRouter implements ServerNameRouter {
     }
 
     @Override
-    public @Nullable ServiceBackend route(String serverName) {
+    public @Nullable ServiceBackend route(String serverName, InetAddress client) {
+        var rule = ruleFor(serverName);
+        return rule == null ? null : target(rule.chooseBackend(random));
+    }
+
+    @Override
+    public boolean keeps(ServiceBackend backend) {
+        var rule = ruleFor("");
+        return rule != null
+                && rule.backends().stream()
+                        .anyMatch(each -> each.weight() > 0 && backend.equals(target(each)));
+    }
+
+    private @Nullable ResolvedRouteRule ruleFor(String serverName) {
         var names = HostnameMatcher.patternsMatching(serverName);
-        var rules = first(listeners, names);
-        var route = rules == null ? null : first(rules, names);
-        var backend =
-                route == null || route.rules().isEmpty()
-                        ? null
-                        : route.rules().getFirst().chooseBackend(random);
-        return backend == null || backend.problem() != null
+        var routes = first(listeners, names);
+        var route = routes == null ? null : first(routes, names);
+        return route == null || route.rules().isEmpty() ? null : route.rules().getFirst();
+    }
+
+    private static @Nullable ServiceBackend target(@Nullable ResolvedBackend backend) {
+        var port = backend == null ? null : backend.servicePort();
+        return backend == null || port == null
                 ? null
-                : new ServiceBackend(backend.service(), null, backend.port());
+                : new ServiceBackend(
+                        backend.service(),
+                        null,
+                        backend.port(),
+                        "UDP".equals(port.getProtocol()),
+                        null);
     }
 
     private static <T> @Nullable T first(Map<String, T> byHost, List<String> names) {
