@@ -45,6 +45,7 @@ final class GatewayClassStatusCalculator {
                     "HTTPRouteRequestTimeout",
                     "HTTPRouteResponseHeaderModification",
                     "HTTPRouteSchemeRedirect",
+                    "ListenerSet",
                     "ReferenceGrant",
                     "TCPRoute",
                     "TLSRoute",

@@ -6,6 +6,7 @@ import dev.kaptan.client.gateway.GatewayApiInformers;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
@@ -23,6 +24,7 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClass;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClassBuilder;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
@@ -171,7 +173,8 @@ public final class GatewayController implements ControlLoop {
         }
         boolean secure =
                 all.gateways().stream()
-                        .anyMatch(each -> isolated(each, () -> isOurs(each) && hasHttps(each)));
+                        .anyMatch(
+                                each -> isolated(each, () -> isOurs(each) && hasHttps(each, all)));
         if (secure && !certificates.isSynced()) {
             // Wait for the Secret informer; otherwise a missing certificate would appear valid.
             return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
@@ -180,9 +183,11 @@ public final class GatewayController implements ControlLoop {
         return written ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
-    private static boolean hasHttps(Gateway gateway) {
-        return gateway.getSpec().getListeners().stream()
-                .anyMatch(each -> "HTTPS".equalsIgnoreCase(each.getProtocol()));
+    private static boolean hasHttps(Gateway gateway, GatewayApiInformers all) {
+        return ResolvedGateway.of(gateway, all.listenerSets(), all.references())
+                .listeners()
+                .stream()
+                .anyMatch(ResolvedListener::secure);
     }
 
     private boolean syncClass(GatewayClass gatewayClass, String now) {
@@ -253,7 +258,8 @@ public final class GatewayController implements ControlLoop {
                         () ->
                                 plans.put(
                                         ObjectKey.of(gateway),
-                                        ResolvedGateway.of(gateway, references)));
+                                        ResolvedGateway.of(
+                                                gateway, all.listenerSets(), references)));
             } else {
                 written &= isolated(gateway, () -> deleteService(gateway));
             }
@@ -311,16 +317,19 @@ public final class GatewayController implements ControlLoop {
         var existing = services.store().get(key);
         boolean foreign = existing != null && !OwnerReferences.controls(gateway, existing);
         boolean written = foreign || ensureService(plan, existing);
-        var status =
-                statuses.of(
-                        plan,
-                        foreign ? null : GatewayServiceFactory.assignedAddress(gateway, existing),
-                        foreign
-                                ? new GatewayProblem(
-                                        "NoResources",
-                                        "Service %s has another owner".formatted(key))
-                                : GatewayServiceFactory.missingAddressProblem(gateway),
-                        routes);
+        var address = foreign ? null : GatewayServiceFactory.assignedAddress(gateway, existing);
+        var unreachable =
+                foreign
+                        ? new GatewayProblem(
+                                "NoResources", "Service %s has another owner".formatted(key))
+                        : GatewayServiceFactory.missingAddressProblem(gateway);
+        for (var set : plan.sets()) {
+            var status = statuses.of(plan, set, address, unreachable, routes);
+            written &=
+                    status.equals(set.getStatus())
+                            || writeStatus(new ListenerSetBuilder(set).withStatus(status).build());
+        }
+        var status = statuses.of(plan, address, unreachable, routes);
         return written
                 & (status.equals(gateway.getStatus())
                         || writeStatus(new GatewayBuilder(gateway).withStatus(status).build()));

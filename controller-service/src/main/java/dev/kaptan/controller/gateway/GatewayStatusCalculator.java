@@ -1,16 +1,19 @@
 package dev.kaptan.controller.gateway;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.kaptan.client.gateway.GatewayProblem;
+import dev.kaptan.client.gateway.ListenerOwner;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayStatus;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayStatusAddress;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayStatusBuilder;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerEntryStatus;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSet;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSetStatus;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerStatus;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerStatusBuilder;
 
@@ -21,12 +24,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Computes the status of Gateways and their listeners. */
+/** Computes the status of Gateways, ListenerSets and their listeners. */
 final class GatewayStatusCalculator {
 
     private static final String ACCEPTED = "Accepted";
     private static final String PROGRAMMED = "Programmed";
     private static final String OVERLAP = "OverlappingTLSConfig";
+    private static final GatewayProblem NO_VALID_LISTENER =
+            new GatewayProblem(
+                    "ListenersNotValid", "no listener can be served; see their conditions");
 
     private final Function<ObjectKey, @Nullable GatewayProblem> certificates;
     private final String now;
@@ -48,7 +54,7 @@ final class GatewayStatusCalculator {
      *
      * @param address the address of the Gateway's Service
      * @param unreachable the problem to report if {@code address} is null
-     * @param routes the number of attached routes, by listener name
+     * @param routes the number of attached routes, by listener ID
      */
     GatewayStatus of(
             ResolvedGateway plan,
@@ -58,7 +64,9 @@ final class GatewayStatusCalculator {
         var gateway = plan.gateway();
         var before = gateway.getStatus();
         var rejection = rejection(plan);
-        boolean partly = plan.listeners().size() > plan.served().size();
+        var own = plan.listenersOf(ListenerOwner.of(gateway));
+        boolean partly = !own.stream().allMatch(ResolvedListener::isServed);
+        int sets = (int) plan.sets().stream().filter(set -> rejection(plan, set) == null).count();
         var conditions =
                 new ConditionsEditor(
                                 before == null ? null : before.getConditions(),
@@ -67,8 +75,7 @@ final class GatewayStatusCalculator {
                         .set(
                                 ACCEPTED,
                                 partly ? "ListenersNotValid" : ACCEPTED,
-                                (partly ? "some listeners are not served" : "listeners are served")
-                                        + ignored(plan),
+                                partly ? "some listeners are not served" : "listeners are served",
                                 rejection)
                         .set(
                                 PROGRAMMED,
@@ -83,32 +90,94 @@ final class GatewayStatusCalculator {
                         address == null || rejection != null
                                 ? List.of()
                                 : List.of(new GatewayStatusAddress("IPAddress", address)))
+                .withAttachedListenerSets(plan.sets().isEmpty() ? null : sets)
                 .withListeners(
-                        plan.listeners().stream()
-                                .map(each -> listener(plan, each, address, unreachable, routes))
+                        own.stream()
+                                .map(each ->
+                                        listener(
+                                                plan,
+                                                each,
+                                                new ConditionsEditor(
+                                                        before(gateway, each),
+                                                        gateway.getMetadata().getGeneration(),
+                                                        now),
+                                                address,
+                                                unreachable,
+                                                routes))
                                 .toList())
                 .build();
+    }
+
+    /** Computes the status of one of a Gateway's ListenerSets, with the same parameters. */
+    ListenerSetStatus of(
+            ResolvedGateway plan,
+            ListenerSet set,
+            @Nullable String address,
+            GatewayProblem unreachable,
+            Map<String, Integer> routes) {
+        var generation = set.getMetadata().getGeneration();
+        var rejection = rejection(plan, set);
+        var conditions =
+                new ConditionsEditor(
+                                set.getStatus() == null ? null : set.getStatus().getConditions(),
+                                generation,
+                                now)
+                        .set(
+                                ACCEPTED,
+                                ACCEPTED,
+                                "the Gateway serves the valid listeners",
+                                rejection)
+                        .set(
+                                PROGRAMMED,
+                                PROGRAMMED,
+                                "the Gateway has an address",
+                                rejection == null && address == null
+                                        ? new GatewayProblem("Pending", unreachable.message())
+                                        : rejection);
+        var listeners =
+                plan.listenersOf(ListenerOwner.of(set)).stream()
+                        .map(each ->
+                                listener(
+                                        plan,
+                                        each,
+                                        new ConditionsEditor(before(set, each), generation, now),
+                                        address,
+                                        unreachable,
+                                        routes))
+                        .map(each ->
+                                new ListenerEntryStatus(
+                                        each.getAttachedRoutes(),
+                                        each.getConditions(),
+                                        each.getName(),
+                                        each.getSupportedKinds()))
+                        .toList();
+        return new ListenerSetStatus(conditions.all(), listeners);
+    }
+
+    private static @Nullable GatewayProblem rejection(ResolvedGateway plan, ListenerSet set) {
+        var listeners = plan.listenersOf(ListenerOwner.of(set));
+        if (listeners.isEmpty()) {
+            return new GatewayProblem(
+                    "NotAllowed",
+                    "the Gateway's spec.allowedListeners does not include this namespace");
+        }
+        if (plan.rejection() != null) {
+            return new GatewayProblem("ParentNotAccepted", "the Gateway is not accepted");
+        }
+        return listeners.stream().anyMatch(ResolvedListener::isServed) ? null : NO_VALID_LISTENER;
     }
 
     private static @Nullable GatewayProblem rejection(ResolvedGateway plan) {
         if (plan.rejection() != null || !plan.served().isEmpty()) {
             return plan.rejection();
         }
-        return new GatewayProblem(
-                "ListenersNotValid", "no listener can be served; see their conditions");
-    }
-
-    private static String ignored(ResolvedGateway plan) {
-        var allowed = plan.gateway().getSpec().getAllowedListeners();
-        var namespaces = allowed == null ? null : allowed.getNamespaces();
-        return namespaces == null || requireNonNullElse(namespaces.getFrom(), "None").equals("None")
-                ? ""
-                : "; ignored because not supported: spec.allowedListeners";
+        return NO_VALID_LISTENER;
     }
 
     private ListenerStatus listener(
             ResolvedGateway plan,
             ResolvedListener listener,
+            ConditionsEditor conditions,
             @Nullable String address,
             GatewayProblem unreachable,
             Map<String, Integer> routes) {
@@ -118,31 +187,23 @@ final class GatewayStatusCalculator {
         var unresolved = bad == null ? listener.unresolved() : bad;
         var conflict = listener.conflict();
         var rejection = conflict != null ? conflict : ofGateway(listener, plan.rejection());
-        var conditions =
-                new ConditionsEditor(
-                                before(plan, name),
-                                plan.gateway().getMetadata().getGeneration(),
-                                now)
-                        .set(ACCEPTED, ACCEPTED, "the listener is valid", rejection)
-                        .set(
-                                "ResolvedRefs",
-                                "ResolvedRefs",
-                                "all references are resolved",
-                                unresolved)
-                        .put(
-                                "Conflicted",
-                                conflict == null ? "False" : "True",
-                                conflict == null ? "NoConflicts" : conflict.reason(),
-                                conflict == null ? "no listener conflicts" : conflict.message())
-                        .set(
-                                PROGRAMMED,
-                                PROGRAMMED,
-                                "the listener is served",
-                                programmed(listener, rejection, bad, address, unreachable));
+        conditions
+                .set(ACCEPTED, ACCEPTED, "the listener is valid", rejection)
+                .set("ResolvedRefs", "ResolvedRefs", "all references are resolved", unresolved)
+                .put(
+                        "Conflicted",
+                        conflict == null ? "False" : "True",
+                        conflict == null ? "NoConflicts" : conflict.reason(),
+                        conflict == null ? "no listener conflicts" : conflict.message())
+                .set(
+                        PROGRAMMED,
+                        PROGRAMMED,
+                        "the listener is served",
+                        programmed(listener, rejection, bad, address, unreachable));
         var overlap = overlap(plan, listener);
         return new ListenerStatusBuilder()
                 .withName(name)
-                .withAttachedRoutes(routes.getOrDefault(name, 0))
+                .withAttachedRoutes(routes.getOrDefault(listener.id(), 0))
                 .withSupportedKinds(listener.kinds())
                 .withConditions(
                         (overlap == null
@@ -167,6 +228,9 @@ final class GatewayStatusCalculator {
             @Nullable GatewayProblem badCertificate,
             @Nullable String address,
             GatewayProblem unreachable) {
+        if (listener.conflict() != null && !listener.owner().isGateway()) {
+            return listener.conflict();
+        }
         var reason =
                 rejection != null
                         ? rejection
@@ -188,14 +252,27 @@ final class GatewayStatusCalculator {
                 .orElse(null);
     }
 
-    private static @Nullable List<Condition> before(ResolvedGateway plan, String listener) {
-        var status = plan.gateway().getStatus();
+    private static @Nullable List<Condition> before(Gateway gateway, ResolvedListener listener) {
+        var status = gateway.getStatus();
         return status == null
                 ? null
                 : status.getListeners().stream()
-                        .filter(each -> Objects.equals(each.getName(), listener))
+                        .filter(each ->
+                                Objects.equals(each.getName(), listener.listener().getName()))
                         .findFirst()
                         .map(ListenerStatus::getConditions)
+                        .orElse(null);
+    }
+
+    private static @Nullable List<Condition> before(ListenerSet set, ResolvedListener listener) {
+        var status = set.getStatus();
+        return status == null
+                ? null
+                : status.getListeners().stream()
+                        .filter(each ->
+                                Objects.equals(each.getName(), listener.listener().getName()))
+                        .findFirst()
+                        .map(ListenerEntryStatus::getConditions)
                         .orElse(null);
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.controller.gateway;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
+import dev.kaptan.client.gateway.ListenerOwner;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.gateway.RouteAttachment;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * @param before this controller's current entries
  * @param parents this controller's desired entries, one for each parentRef to a Gateway that it
  *     manages
- * @param listeners the listeners that accepted the route, by Gateway
+ * @param listeners the IDs of the listeners that accepted the route, by Gateway
  */
 record RouteStatusUpdate(
         List<RouteParentStatus> others,
@@ -59,15 +60,13 @@ record RouteStatusUpdate(
         var ours = parentStatuses(route, true);
         var listeners = new LinkedHashMap<ObjectKey, List<String>>();
         for (var parent : route.parentRefs()) {
-            var key = RouteAttachment.gatewayOf(route, parent);
-            var gateway = key == null ? null : gateways.get(key);
-            if (key != null && gateway != null) {
+            var gateway = gatewayOf(ListenerOwner.of(route, parent), gateways);
+            if (gateway != null) {
+                var key = ObjectKey.of(gateway.gateway());
                 var attachment = RouteAttachment.of(route, parent, gateway, references);
                 var rejection = rejection(attachment, plan);
                 if (rejection == null && attachment instanceof RouteAttachment.Attached attached) {
-                    attached.listeners()
-                            .forEach(each ->
-                                    add(listeners, key, each.listener().listener().getName()));
+                    attached.listeners().forEach(each -> add(listeners, key, each.listener().id()));
                 }
                 parents.add(
                         new RouteParentStatusBuilder()
@@ -91,6 +90,19 @@ record RouteStatusUpdate(
     /** Returns the desired entries of all controllers. */
     List<RouteParentStatus> entries() {
         return Stream.concat(others.stream(), parents.stream()).toList();
+    }
+
+    private static @Nullable ResolvedGateway gatewayOf(
+            @Nullable ListenerOwner parent, Map<ObjectKey, ResolvedGateway> gateways) {
+        if (parent == null) {
+            return null;
+        }
+        return parent.isGateway()
+                ? gateways.get(parent.key())
+                : gateways.values().stream()
+                        .filter(each -> each.includes(parent))
+                        .findFirst()
+                        .orElse(null);
     }
 
     private static void add(Map<ObjectKey, List<String>> listeners, ObjectKey key, String name) {

@@ -1,26 +1,19 @@
 package dev.kaptan.controller.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.controller.component.DisabledComponentCleaner;
-import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.simulation.SimulatedCluster;
-import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.plugin.controller.ControlLoop;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersionBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
-import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClass;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSet;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.RouteGroupKind;
-import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,16 +24,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -90,7 +80,7 @@ class GatewayConformanceTest {
                 """);
     }
 
-    private static SimulatedCluster start(Function<ManagerContext, ControlLoop> controller)
+    static SimulatedCluster start(Function<ManagerContext, ControlLoop> controller)
             throws Exception {
         var started = new SimulatedCluster(NOW, controller);
         await(
@@ -210,6 +200,126 @@ class GatewayConformanceTest {
                 expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "from: All | other | Accepted",
+                "from: Same | default | Accepted",
+                "from: Same | other | NotAllowed",
+                "from: None | default | NotAllowed",
+                "from: Selector, selector: {matchLabels: {kubernetes.io/metadata.name: other}} |"
+                        + " other | Accepted",
+                "from: Selector, selector: {matchLabels: {kubernetes.io/metadata.name: other}} |"
+                        + " default | NotAllowed",
+                "from: Selector, selector: {matchExpressions: [{key: a, operator: Bad}]} | default"
+                        + " | NotAllowed"
+            })
+    void aGatewayAllowsListenerSetsByNamespace(String allowed, String namespace, String reason) {
+        var gateway = gatewayAllowing(allowed);
+        var set = listenerSet(namespace, gateway, "{name: l, port: 81, protocol: HTTP}");
+        var route =
+                createIn(
+                        namespace,
+                        "HTTPRoute",
+                        set.getMetadata().getName(),
+                        "parentRefs: [{kind: ListenerSet, name: %s}]"
+                                .formatted(set.getMetadata().getName()));
+        boolean accepted = reason.equals("Accepted");
+
+        awaitReason(set, reason);
+        awaitConditions(route, "parents", accepted ? VALID : "Accepted=False/NoMatchingParent");
+        await(
+                cluster,
+                () -> cluster.client.resource(gateway).get().getStatus().getAttachedListenerSets(),
+                count -> Objects.equals(count, accepted ? 1 : 0));
+        await(
+                cluster,
+                () ->
+                        cluster.client
+                                .services()
+                                .inNamespace("default")
+                                .withName("gateway-" + gateway.getMetadata().getName())
+                                .get(),
+                service ->
+                        service != null
+                                && service.getSpec().getPorts().size() == (accepted ? 2 : 1));
+    }
+
+    @Test
+    void theGatewayWinsAConflictAndThenTheOldestListenerSet() {
+        var gateway = gatewayAllowing("from: All");
+        var listener = "{name: l, port: 80, protocol: HTTP, hostname: %s}";
+        var mixed =
+                listenerSet(
+                        "default",
+                        gateway,
+                        listener.formatted("a.example") + ", {name: m, port: 80, protocol: TCP}");
+        var sameHost = listenerSet("default", gateway, listener.formatted("a.example"));
+        var otherHost = listenerSet("default", gateway, listener.formatted("b.example"));
+        var tcp = listenerSet("default", gateway, "{name: l, port: 80, protocol: TCP}");
+        var foreignSecret =
+                listenerSet(
+                        "other",
+                        gateway,
+                        "{name: l, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: s,"
+                                + " namespace: default}]}}");
+        create(
+                "HTTPRoute",
+                "parentRefs: [{kind: ListenerSet, name: %s}]"
+                        .formatted(otherHost.getMetadata().getName()));
+
+        awaitConditions(mixed, "listeners", VALID);
+        awaitConditions(
+                sameHost,
+                "listeners",
+                "Conflicted=True/HostnameConflict Programmed=False/HostnameConflict");
+        awaitConditions(tcp, "listeners", "Accepted=False/ProtocolConflict");
+        awaitConditions(foreignSecret, "listeners", "ResolvedRefs=False/RefNotPermitted");
+        awaitReason(tcp, "ListenersNotValid");
+        await(
+                cluster,
+                () -> cluster.client.resource(otherHost).get().getStatus().getListeners(),
+                all -> !all.isEmpty() && all.getFirst().getAttachedRoutes() == 1);
+        awaitConditions(gateway, "listeners", VALID);
+        assertThat(cluster.client.resource(gateway).get().getStatus().getListeners())
+                .singleElement()
+                .extracting("attachedRoutes")
+                .isEqualTo(0);
+    }
+
+    private static Gateway gatewayAllowing(String namespaces) {
+        return (Gateway)
+                create(
+                        "Gateway",
+                        "gatewayClassName: kaptan, listeners: [{name: l, port: 80, protocol: HTTP}], allowedListeners: {namespaces: {%s}}"
+                                .formatted(namespaces));
+    }
+
+    private static ListenerSet listenerSet(String namespace, Gateway gateway, String listeners) {
+        return (ListenerSet)
+                createIn(
+                        namespace,
+                        "ListenerSet",
+                        "o%03d".formatted(names++),
+                        "parentRef: {namespace: default, name: %s}, listeners: [%s]"
+                                .formatted(gateway.getMetadata().getName(), listeners));
+    }
+
+    private static void awaitReason(ListenerSet set, String reason) {
+        await(
+                cluster,
+                () ->
+                        cluster.client
+                                .resource(set)
+                                .get()
+                                .getStatus()
+                                .getConditions()
+                                .getFirst()
+                                .getReason(),
+                reason::equals);
+    }
+
     @Test
     void theServiceHasAPortForEachProtocol() {
         var service = cluster.client.services().inNamespace("default").withName("gateway-g");
@@ -271,99 +381,6 @@ class GatewayConformanceTest {
                 "Accepted=False/NoValidCACertificate ResolvedRefs=False/InvalidKind");
     }
 
-    /** These are the versions of the experimental channel of release 1.3. */
-    @Test
-    void anOlderReleaseReplacesTheCrdsAndThenDisablingRemovesOnlyOurObjects() throws Exception {
-        var contexts = new ArrayList<ManagerContext>();
-        var first = new ArrayList<ControlLoop>();
-        try (var other =
-                start(shared -> {
-                    contexts.add(shared);
-                    first.add(new GatewayController(shared));
-                    return first.getFirst();
-                })) {
-            first.getFirst().close();
-            replaceCrd(other, "backendtlspolicies", "v1alpha3");
-            Stream.of("tlsroutes", "tcproutes", "udproutes")
-                    .forEach(kind -> replaceCrd(other, kind, "v1alpha2"));
-            var services = other.client.services().inAnyNamespace();
-            try (var gateways = new GatewayController(contexts.getFirst());
-                    var ingresses = new IngressController(contexts.getFirst())) {
-                gateways.start();
-                ingresses.start();
-                other.apply(
-                        manifest(
-                                "default",
-                                "Gateway",
-                                "g",
-                                "gatewayClassName: kaptan, listeners: [{name: l, port: 80,"
-                                        + " protocol: HTTP}]"));
-                other.apply(
-                        """
-                        apiVersion: v1
-                        kind: List
-                        items:
-                          - {apiVersion: v1, kind: Service, metadata: {name: mine}, spec: {ports: [{port: 80}]}}
-                          - apiVersion: networking.k8s.io/v1
-                            kind: Ingress
-                            metadata: {name: i}
-                            spec: {ingressClassName: nginx, defaultBackend: {service: {name: mine, port: {number: 80}}}}
-                        """);
-                await(
-                        other,
-                        () -> SimulatedCluster.names(services.list().getItems()),
-                        all -> all.containsAll(List.of("gateway-g", "kaptan-ingress")));
-            }
-            await(
-                    other,
-                    () ->
-                            SimulatedCluster.names(
-                                    List.copyOf(
-                                            contexts.getFirst()
-                                                    .informers()
-                                                    .of(Service.class)
-                                                    .store()
-                                                    .list())),
-                    all -> all.containsAll(List.of("gateway-g", "kaptan-ingress")));
-            try (var cleaner =
-                    new DisabledComponentCleaner(
-                            Set.of(BuiltInComponent.INGRESS, BuiltInComponent.GATEWAY),
-                            contexts.getFirst())) {
-                cleaner.start();
-                await(
-                        other,
-                        () -> SimulatedCluster.names(services.list().getItems()),
-                        all -> !all.contains("gateway-g") && !all.contains("kaptan-ingress"));
-            }
-            assertThat(SimulatedCluster.names(services.list().getItems())).contains("mine");
-            assertThat(other.client.resources(IngressClass.class).list().getItems()).isEmpty();
-            assertThat(other.client.resources(GatewayClass.class).list().getItems()).isEmpty();
-        }
-    }
-
-    private static void replaceCrd(SimulatedCluster in, String kind, String version) {
-        var crd = GatewayApiCrds.read(kind, in.client.getKubernetesSerialization());
-        var only =
-                new CustomResourceDefinitionVersionBuilder(crd.getSpec().getVersions().getFirst())
-                        .withName(version)
-                        .withStorage(true)
-                        .build();
-        crd.getSpec().setVersions(List.of(only));
-        var applied = in.client.resource(crd).fieldManager("helm").serverSideApply();
-        assertThat(applied.getSpec().getVersions())
-                .singleElement()
-                .extracting("name")
-                .isEqualTo(version);
-        assertThatThrownBy(() ->
-                        in.client
-                                .resource(
-                                        GatewayApiCrds.read(
-                                                kind, in.client.getKubernetesSerialization()))
-                                .fieldManager("another")
-                                .serverSideApply())
-                .hasMessageContaining("conflict");
-    }
-
     /** Returns any valid certificate. */
     private static String certificate() throws Exception {
         var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -397,7 +414,7 @@ class GatewayConformanceTest {
         return cluster.client.resource(manifest(namespace, kind, name, spec)).create();
     }
 
-    private static String manifest(String namespace, String kind, String name, String spec) {
+    static String manifest(String namespace, String kind, String name, String spec) {
         return "apiVersion: %s\nkind: %s\nmetadata: {namespace: %s, name: %s}\nspec: {%s}"
                 .formatted(API, kind, namespace, name, spec.replace('\n', ' '));
     }
@@ -432,7 +449,7 @@ class GatewayConformanceTest {
     }
 
     /** Advances the clock while it waits, because the controller retries after delays. */
-    private static <T> void await(SimulatedCluster in, Callable<T> probe, Predicate<T> condition) {
+    static <T> void await(SimulatedCluster in, Callable<T> probe, Predicate<T> condition) {
         in.eventually(
                 "the controller",
                 () -> {

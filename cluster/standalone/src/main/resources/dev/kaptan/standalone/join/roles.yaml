@@ -68,7 +68,7 @@ metadata: {name: "kaptan:node-policies"}
 rules:
 - {apiGroups: [""], resources: [namespaces, nodes, pods], verbs: [list, watch]}
 # Each host also serves the Gateways.
-- {apiGroups: [gateway.networking.k8s.io], resources: [backendtlspolicies, gateways, grpcroutes, httproutes, referencegrants, tcproutes, tlsroutes, udproutes], verbs: [list, watch]}
+- {apiGroups: [gateway.networking.k8s.io], resources: [backendtlspolicies, gateways, grpcroutes, httproutes, listenersets, referencegrants, tcproutes, tlsroutes, udproutes], verbs: [list, watch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSet;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRoute;
@@ -39,6 +40,7 @@ public final class GatewayApiInformers {
     private final Informer<TLSRoute> tlsRoutes;
     private final Informer<TCPRoute> tcpRoutes;
     private final Informer<UDPRoute> udpRoutes;
+    private final Informer<ListenerSet> listenerSets;
     private final Informer<BackendTLSPolicy> policies;
 
     /** Watches ReferenceGrants as v1beta1, which every Gateway API release serves. */
@@ -62,6 +64,7 @@ public final class GatewayApiInformers {
         this.tlsRoutes = informers.ofOptional(TLSRoute.class);
         this.tcpRoutes = informers.ofOptional(TCPRoute.class);
         this.udpRoutes = informers.ofOptional(UDPRoute.class);
+        this.listenerSets = informers.ofOptional(ListenerSet.class);
         this.policies = informers.ofOptional(BackendTLSPolicy.class);
         this.configMaps = new ReferencedObjects<>(() -> informers, ConfigMap.class, changed);
         this.grants = informers.of(ReferenceGrant.class);
@@ -75,6 +78,7 @@ public final class GatewayApiInformers {
                         tlsRoutes,
                         tcpRoutes,
                         udpRoutes,
+                        listenerSets,
                         policies,
                         grants,
                         namespaces,
@@ -89,6 +93,10 @@ public final class GatewayApiInformers {
 
     public Collection<Gateway> gateways() {
         return gateways.store().list();
+    }
+
+    public Collection<ListenerSet> listenerSets() {
+        return listenerSets.store().list();
     }
 
     /**

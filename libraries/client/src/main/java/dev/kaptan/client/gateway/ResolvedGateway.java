@@ -2,36 +2,133 @@ package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.meta.LabelSelectors;
+
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewaySpec;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.Listener;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerEntry;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSet;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
  * A Gateway and the validation results of its listeners.
  *
  * @param rejection why the Gateway as a whole is not accepted, or null if it is
+ * @param listeners its own and then those of the ListenerSets that it allows
+ * @param sets the ListenerSets that refer to it, also those that it does not allow
  */
 public record ResolvedGateway(
-        Gateway gateway, @Nullable GatewayProblem rejection, List<ResolvedListener> listeners) {
-
+        Gateway gateway,
+        @Nullable GatewayProblem rejection,
+        List<ResolvedListener> listeners,
+        List<ListenerSet> sets) {
     public ResolvedGateway {
         listeners = List.copyOf(listeners);
+        sets = List.copyOf(sets);
     }
 
+    /** Resolves a Gateway without ListenerSets. */
     public static ResolvedGateway of(Gateway gateway, GatewayReferenceResolver references) {
-        var spec = gateway.getSpec();
-        var namespace = gateway.getMetadata().getNamespace();
-        return new ResolvedGateway(
-                gateway,
-                rejection(spec),
-                spec.getListeners().stream()
-                        .map(each ->
-                                ResolvedListener.of(
-                                        each, namespace, spec.getListeners(), references))
-                        .toList());
+        return of(gateway, List.of(), references);
+    }
+
+    /**
+     * Merges the listeners of a Gateway and its ListenerSets (GEP-1713). In a conflict, the Gateway
+     * wins, and then the oldest ListenerSet.
+     *
+     * @param allSets the ListenerSets of all Gateways
+     */
+    public static ResolvedGateway of(
+            Gateway gateway, Collection<ListenerSet> allSets, GatewayReferenceResolver references) {
+        var own = ListenerOwner.of(gateway);
+        var sets =
+                allSets.stream()
+                        .filter(set -> own.equals(ListenerOwner.parentOf(set)))
+                        .sorted(GatewayRoute.BY_AGE)
+                        .toList();
+        var earlier = new ArrayList<Listener>();
+        var listeners =
+                new ArrayList<>(
+                        resolve(own, gateway.getSpec().getListeners(), earlier, references));
+        for (var set : sets) {
+            if (allows(gateway, set.getMetadata().getNamespace(), references)) {
+                var entries =
+                        set.getSpec().getListeners().stream()
+                                .map(ResolvedGateway::listenerOf)
+                                .toList();
+                listeners.addAll(resolve(ListenerOwner.of(set), entries, earlier, references));
+            }
+        }
+        return new ResolvedGateway(gateway, rejection(gateway.getSpec()), listeners, sets);
+    }
+
+    /**
+     * Resolves one object's listeners, and adds those that lose to none of {@code earlier} to it.
+     */
+    private static List<ResolvedListener> resolve(
+            ListenerOwner owner,
+            List<Listener> declared,
+            List<Listener> earlier,
+            GatewayReferenceResolver references) {
+        var remaining =
+                declared.stream()
+                        .filter(each -> ResolvedListener.conflict(each, earlier) == null)
+                        .toList();
+        earlier.addAll(remaining);
+        return declared.stream()
+                .map(each ->
+                        ResolvedListener.of(
+                                owner, each, ResolvedListener.conflict(each, earlier), references))
+                .toList();
+    }
+
+    private static Listener listenerOf(ListenerEntry entry) {
+        return new Listener(
+                entry.getAllowedRoutes(),
+                entry.getHostname(),
+                entry.getName(),
+                entry.getPort(),
+                entry.getProtocol(),
+                entry.getTls());
+    }
+
+    private static boolean allows(
+            Gateway gateway, String namespace, GatewayReferenceResolver references) {
+        var allowed = gateway.getSpec().getAllowedListeners();
+        var from = allowed == null ? null : allowed.getNamespaces();
+        if (from == null) {
+            return false;
+        }
+        try {
+            return switch (requireNonNullElse(from.getFrom(), "None")) {
+                case "All" -> true;
+                case "Same" -> namespace.equals(gateway.getMetadata().getNamespace());
+                case "Selector" ->
+                        from.getSelector() != null
+                                && LabelSelectors.matches(
+                                        from.getSelector(), references.labelsOf(namespace));
+                default -> false;
+            };
+        } catch (IllegalArgumentException e) {
+            return false; // the selector is invalid
+        }
+    }
+
+    /** Returns the listeners that the Gateway or one of its allowed ListenerSets declares. */
+    public List<ResolvedListener> listenersOf(@Nullable ListenerOwner owner) {
+        return listeners.stream().filter(each -> each.owner().equals(owner)).toList();
+    }
+
+    /** Returns whether an object is the Gateway or one of {@link #sets}. */
+    public boolean includes(@Nullable ListenerOwner owner) {
+        return ListenerOwner.of(gateway).equals(owner)
+                || sets.stream().anyMatch(set -> ListenerOwner.of(set).equals(owner));
     }
 
     /** Returns the valid listeners, or none if the Gateway is not accepted. */

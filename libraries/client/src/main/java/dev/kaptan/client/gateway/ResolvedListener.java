@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /**
  * A Gateway listener and its validation results.
  *
+ * @param owner the Gateway or ListenerSet that declares it
  * @param secure whether the listener terminates TLS for HTTPS
  * @param conflict its conflict with another listener on the same port
  * @param rejection why it is not accepted
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  *     exist
  */
 public record ResolvedListener(
+        ListenerOwner owner,
         Listener listener,
         boolean secure,
         @Nullable GatewayProblem conflict,
@@ -34,24 +36,28 @@ public record ResolvedListener(
         @Nullable ObjectKey certificate) {
 
     static ResolvedListener of(
+            ListenerOwner owner,
             Listener listener,
-            String namespace,
-            List<Listener> all,
+            @Nullable GatewayProblem conflict,
             GatewayReferenceResolver references) {
-        var secret = secret(listener, namespace);
+        var secret = secret(listener, owner.namespace());
         boolean secure = "HTTPS".equalsIgnoreCase(listener.getProtocol());
         var rejection = rejection(listener, secure);
         var unresolved =
-                rejection == null && secure
-                        ? certificateProblem(secret, namespace, references)
-                        : null;
+                rejection == null && secure ? certificateProblem(secret, owner, references) : null;
         return new ResolvedListener(
+                owner,
                 listener,
                 secure,
-                conflict(listener, all),
+                conflict,
                 rejection,
                 unresolved == null ? kindProblem(listener) : unresolved,
                 secure && unresolved == null ? secret : null);
+    }
+
+    /** Returns a name that is unique among the listeners of a Gateway and its ListenerSets. */
+    public String id() {
+        return owner.isGateway() ? listener.getName() : owner.key() + "/" + listener.getName();
     }
 
     /** Returns the listener's hostname, or {@link HostnameMatcher#ANY} if it has none. */
@@ -124,12 +130,12 @@ public record ResolvedListener(
     }
 
     /** Returns whether the listener allows routes from a namespace. */
-    boolean allowsRoutesFrom(String namespace, String own, GatewayReferenceResolver references) {
+    boolean allowsRoutesFrom(String namespace, GatewayReferenceResolver references) {
         var allowed = listener.getAllowedRoutes();
         var from = allowed == null ? null : allowed.getNamespaces();
         return switch (from == null ? "Same" : requireNonNullElse(from.getFrom(), "Same")) {
             case "All" -> true;
-            case "Same" -> namespace.equals(own);
+            case "Same" -> namespace.equals(owner.namespace());
             case "Selector" ->
                     rejection == null
                             && from != null
@@ -144,7 +150,8 @@ public record ResolvedListener(
         return allowed == null ? List.of() : allowed.getKinds();
     }
 
-    private static @Nullable GatewayProblem conflict(Listener listener, List<Listener> all) {
+    /** Returns why a listener cannot share its port with the others, or null if it can. */
+    static @Nullable GatewayProblem conflict(Listener listener, List<Listener> all) {
         for (var other : all) {
             if (other == listener
                     || !other.getPort().equals(listener.getPort())
@@ -231,10 +238,10 @@ public record ResolvedListener(
     }
 
     private static @Nullable GatewayProblem certificateProblem(
-            @Nullable ObjectKey secret, String namespace, GatewayReferenceResolver references) {
+            @Nullable ObjectKey secret, ListenerOwner owner, GatewayReferenceResolver references) {
         return secret == null
                 ? new GatewayProblem("InvalidCertificateRef", "tls.certificateRefs names no Secret")
-                : references.checkPermitted("Gateway", namespace, "Secret", secret);
+                : references.checkPermitted(owner.kind(), owner.namespace(), "Secret", secret);
     }
 
     private static @Nullable GatewayProblem kindProblem(Listener listener) {

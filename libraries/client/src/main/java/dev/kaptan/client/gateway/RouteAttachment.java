@@ -1,12 +1,6 @@
 package dev.kaptan.client.gateway;
 
-import static java.util.Objects.requireNonNullElse;
-
-import dev.kaptan.plugin.cache.ObjectKey;
-
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.ParentReference;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -34,40 +28,32 @@ public sealed interface RouteAttachment {
         }
     }
 
-    /** Returns the key of the referenced Gateway, or null if the parent is not a Gateway. */
-    static @Nullable ObjectKey gatewayOf(GatewayRoute route, ParentReference parent) {
-        boolean gateway =
-                requireNonNullElse(parent.getGroup(), GatewayReferenceResolver.GROUP)
-                                .equals(GatewayReferenceResolver.GROUP)
-                        && requireNonNullElse(parent.getKind(), "Gateway").equals("Gateway");
-        return gateway
-                ? new ObjectKey(
-                        requireNonNullElse(parent.getNamespace(), route.namespace()),
-                        parent.getName())
-                : null;
-    }
-
     /**
      * Determines which listeners of a Gateway accept a route.
      *
-     * @param parent the route's reference to the Gateway
+     * @param parent the route's reference to the Gateway or to one of its ListenerSets
      */
     static RouteAttachment of(
             GatewayRoute route,
             ParentReference parent,
             ResolvedGateway gateway,
             GatewayReferenceResolver references) {
-        var named = gateway.listeners().stream().filter(each -> selects(parent, each)).toList();
+        var named =
+                gateway.listenersOf(ListenerOwner.of(route, parent)).stream()
+                        .filter(each -> selects(parent, each))
+                        .toList();
         if (named.isEmpty()) {
-            return rejected("NoMatchingParent", "the Gateway has no such listener");
+            return rejected(
+                    "NoMatchingParent",
+                    "the parent has no such listener, or its Gateway does not allow it");
         }
-        var own = gateway.gateway().getMetadata().getNamespace();
+
         var namespace = route.namespace();
         var allowing =
                 named.stream()
                         .filter(each ->
                                 each.accepts(route.kind())
-                                        && each.allowsRoutesFrom(namespace, own, references))
+                                        && each.allowsRoutesFrom(namespace, references))
                         .toList();
         if (allowing.isEmpty()) {
             return rejected(

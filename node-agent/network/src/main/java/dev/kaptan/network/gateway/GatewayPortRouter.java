@@ -4,13 +4,13 @@ import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
 import dev.kaptan.client.gateway.HostnameMatcher;
+import dev.kaptan.client.gateway.ListenerOwner;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.gateway.RouteAttachment;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
-import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -100,9 +100,9 @@ final class GatewayPortRouter implements HttpRouter {
      */
     static List<RouteAttachment.ListenerHostnames> attachedListeners(
             GatewayRoute route, ResolvedGateway gateway, GatewayReferenceResolver references) {
-        var key = ObjectKey.of(gateway.gateway());
+
         return route.parentRefs().stream()
-                .filter(each -> key.equals(RouteAttachment.gatewayOf(route, each)))
+                .filter(each -> gateway.includes(ListenerOwner.of(route, each)))
                 .map(each -> RouteAttachment.of(route, each, gateway, references))
                 .flatMap(each ->
                         each instanceof RouteAttachment.Attached(var listeners)

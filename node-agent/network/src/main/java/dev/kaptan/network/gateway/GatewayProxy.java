@@ -167,7 +167,8 @@ public final class GatewayProxy implements AutoCloseable {
                     if (owned.contains(gateway.getMetadata().getUid())) {
                         plans.put(
                                 gateway.getMetadata().getUid(),
-                                ResolvedGateway.of(gateway, references));
+                                ResolvedGateway.of(
+                                        gateway, gatewayInformers.listenerSets(), references));
                     }
                 });
         watchSecrets(

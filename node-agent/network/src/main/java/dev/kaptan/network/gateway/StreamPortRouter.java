@@ -56,7 +56,7 @@ final class StreamPortRouter implements StreamRouter {
         for (var listener : gateway.served()) {
             if (listener.streamKind() == kind) {
                 var byHost = new HashMap<String, ResolvedRoute>();
-                rules.put(listener.listener().getName(), byHost);
+                rules.put(listener.id(), byHost);
                 ports.computeIfAbsent(
                                 listener.listener().getPort(),
                                 absent -> new StreamPortRouter(random))
@@ -79,7 +79,7 @@ final class StreamPortRouter implements StreamRouter {
                             for (var hosts :
                                     GatewayPortRouter.attachedListeners(
                                             route.route(), gateway, references)) {
-                                var byHost = rules.get(hosts.listener().listener().getName());
+                                var byHost = rules.get(hosts.listener().id());
                                 if (byHost != null) {
                                     hosts.names().forEach(name -> byHost.putIfAbsent(name, route));
                                 }

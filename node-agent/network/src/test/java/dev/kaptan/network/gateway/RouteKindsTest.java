@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.ListenerSet;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TCPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRoute;
@@ -52,6 +53,7 @@ class RouteKindsTest {
 
     private final List<GatewayRoute> routes = new ArrayList<>();
     private final List<BackendTLSPolicy> policies = new ArrayList<>();
+    private final List<ListenerSet> sets = new ArrayList<>();
     private String listeners = "{name: web, port: 1, protocol: HTTP}";
 
     @ParameterizedTest
@@ -243,6 +245,26 @@ class RouteKindsTest {
         assertThat(httpPorts()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"set.example, set", "other.example, gateway"})
+    void aRouteGetsOnlyTheListenersOfItsOwnParent(String host, String expected) {
+        sets.add(
+                object(
+                        ListenerSet.class,
+                        "parentRef: {name: g}, listeners: [{name: web, port: 1, protocol: HTTP,"
+                                + " hostname: set.example}]"));
+        var rules = "rules: [{matches: [{}], backendRefs: [{name: %s, port: 80}]}]";
+        http(rules.formatted("gateway"));
+        routes.add(
+                GatewayRoute.of(
+                        object(
+                                HTTPRoute.class,
+                                "parentRefs: [{kind: ListenerSet, name: o0}], "
+                                        + rules.formatted("set"))));
+
+        assertThat(describe(decide(host, "/", ""))).isEqualTo(expected);
+    }
+
     private Map<Integer, StreamPortRouter> streamPorts(RouteKind kind) {
         return StreamPortRouter.of(
                 kind,
@@ -299,9 +321,13 @@ class RouteKindsTest {
     }
 
     private ResolvedGateway gateway() {
-        var gateway = object(Gateway.class, "listeners: [%s]".formatted(listeners));
+        var gateway =
+                object(
+                        Gateway.class,
+                        "allowedListeners: {namespaces: {from: Same}}, listeners: [%s]"
+                                .formatted(listeners));
         gateway.getMetadata().setName("g");
-        return ResolvedGateway.of(gateway, REFERENCES);
+        return ResolvedGateway.of(gateway, sets, REFERENCES);
     }
 
     private List<ResolvedRoute> resolved() {

@@ -104,7 +104,7 @@ clusterRoles:
 # NetworkPolicies need the Pods of other nodes, and Ingresses and Gateways need Secrets. Agents must not read either.
 - name: kaptan:network
   rules:
-  - {apiGroups: [gateway.networking.k8s.io], resources: [backendtlspolicies, gateways, grpcroutes, httproutes, referencegrants, tcproutes, tlsroutes, udproutes], verbs: [list, watch]}
+  - {apiGroups: [gateway.networking.k8s.io], resources: [backendtlspolicies, gateways, grpcroutes, httproutes, listenersets, referencegrants, tcproutes, tlsroutes, udproutes], verbs: [list, watch]}
   - {apiGroups: [""], resources: [configmaps], verbs: [list, watch]}
   - {apiGroups: [""], resources: [secrets], verbs: [list, watch]}
   - {apiGroups: [""], resources: [namespaces, nodes, pods], verbs: [list, watch]}
@@ -498,7 +498,7 @@ controllerRoles:
   rules:
   - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [create, get, patch]}
   - {apiGroups: [gateway.networking.k8s.io], resources: [gatewayclasses], verbs: [create]}
-  - {apiGroups: [gateway.networking.k8s.io], resources: [backendtlspolicies/status, gatewayclasses/status, gateways/status, grpcroutes/status, httproutes/status, tcproutes/status, tlsroutes/status, udproutes/status], verbs: [update]}
+  - {apiGroups: [gateway.networking.k8s.io], resources: [backendtlspolicies/status, gatewayclasses/status, gateways/status, grpcroutes/status, httproutes/status, listenersets/status, tcproutes/status, tlsroutes/status, udproutes/status], verbs: [update]}
   - {apiGroups: [gateway.networking.k8s.io], resources: [gateways/finalizers], verbs: [update]}
   - {apiGroups: [""], resources: [services], verbs: [create, delete, update]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
