@@ -4,6 +4,7 @@ import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.ResolvedBackendTlsPolicy;
 import dev.kaptan.client.gateway.ResolvedRoute;
+import dev.kaptan.client.gateway.ResolvedRouteRule;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
@@ -52,7 +53,7 @@ final class BackendTlsPolicyStatuses {
             return; // the client's own bytes reach the backend
         }
         route.rules().stream()
-                .flatMap(rule -> rule.backends().stream())
+                .flatMap(ResolvedRouteRule::allBackends)
                 .filter(backend -> backend.problem() == null)
                 .flatMap(backend -> Stream.ofNullable(references.service(backend.service())))
                 .flatMap(service -> policies.targeting(service).stream())

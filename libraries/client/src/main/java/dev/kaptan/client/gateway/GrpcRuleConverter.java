@@ -76,6 +76,7 @@ final class GrpcRuleConverter {
                                 .withType(each.getType())
                                 .withRequestHeaderModifier(each.getRequestHeaderModifier())
                                 .withResponseHeaderModifier(each.getResponseHeaderModifier())
+                                .withRequestMirror(each.getRequestMirror())
                                 .build())
                 .toList();
     }

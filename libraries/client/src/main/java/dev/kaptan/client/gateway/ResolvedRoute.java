@@ -36,6 +36,10 @@ public record ResolvedRoute(
                             RouteRuleValidator.problem(rule),
                             rule.getBackendRefs().stream()
                                     .map(each -> ResolvedBackend.of(each, route, references))
+                                    .toList(),
+                            rule.getFilters().stream()
+                                    .flatMap(each -> Stream.ofNullable(each.getRequestMirror()))
+                                    .map(each -> ResolvedMirror.of(each, route, references))
                                     .toList()));
         }
         return new ResolvedRoute(route, rules, ignored);
@@ -58,7 +62,7 @@ public record ResolvedRoute(
     /** Returns the problems of backend references that cannot be resolved. */
     public Stream<GatewayProblem> unresolved() {
         return rules.stream()
-                .flatMap(rule -> rule.backends().stream())
+                .flatMap(ResolvedRouteRule::allBackends)
                 .map(ResolvedBackend::problem)
                 .filter(Objects::nonNull);
     }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A route's rule and its resolved backends.
@@ -14,10 +15,19 @@ import java.util.function.IntUnaryOperator;
  *     response
  */
 public record ResolvedRouteRule(
-        HTTPRouteRule rule, @Nullable GatewayProblem problem, List<ResolvedBackend> backends) {
+        HTTPRouteRule rule,
+        @Nullable GatewayProblem problem,
+        List<ResolvedBackend> backends,
+        List<ResolvedMirror> mirrors) {
 
     public ResolvedRouteRule {
+        mirrors = List.copyOf(mirrors);
         backends = List.copyOf(backends);
+    }
+
+    /** Returns the backends, and those of the mirrors. */
+    public Stream<ResolvedBackend> allBackends() {
+        return Stream.concat(backends.stream(), mirrors.stream().map(ResolvedMirror::backend));
     }
 
     /**

@@ -77,6 +77,8 @@ final class RouteRuleValidator {
                         case "ResponseHeaderModifier" -> filter.getResponseHeaderModifier();
                         case "RequestRedirect" -> filter.getRequestRedirect();
                         case "URLRewrite" -> filter.getUrlRewrite();
+                        case "RequestMirror" -> filter.getRequestMirror();
+                        case "CORS" -> filter.getCors();
                         default -> null;
                     };
             if (settings == null) {
@@ -91,7 +93,7 @@ final class RouteRuleValidator {
             if (bad != null) {
                 return bad;
             }
-            if (!types.add(type)) {
+            if (!types.add(type) && !type.equals("RequestMirror")) {
                 return new GatewayProblem("IncompatibleFilters", "filter " + type + " is repeated");
             }
         }
@@ -107,7 +109,9 @@ final class RouteRuleValidator {
                         filter.getRequestHeaderModifier(),
                         filter.getResponseHeaderModifier(),
                         filter.getRequestRedirect(),
-                        filter.getUrlRewrite())
+                        filter.getUrlRewrite(),
+                        filter.getRequestMirror(),
+                        filter.getCors())
                 .filter(Objects::nonNull)
                 .count();
     }

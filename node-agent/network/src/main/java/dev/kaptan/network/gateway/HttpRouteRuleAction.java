@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.client.gateway.BackendTlsPolicies;
+import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.ResolvedBackend;
 import dev.kaptan.client.gateway.ResolvedBackendTlsPolicy;
 import dev.kaptan.client.gateway.ResolvedRouteRule;
@@ -11,6 +12,7 @@ import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
+import dev.kaptan.network.http.CorsPolicy;
 import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.PathRule;
@@ -18,6 +20,7 @@ import dev.kaptan.network.http.ProxyTimeouts;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
 
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPCORSFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRequestRedirectFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRouteFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPURLRewriteFilter;
@@ -39,6 +42,8 @@ import java.util.function.IntUnaryOperator;
  */
 final class HttpRouteRuleAction {
 
+    private static final int DEFAULT_CORS_SECONDS = 5;
+
     private final RouteKind kind;
     private final ResolvedRouteRule plan;
     private final int port;
@@ -47,6 +52,7 @@ final class HttpRouteRuleAction {
     private final HeaderModifier responseHeaders;
     private final @Nullable HTTPRequestRedirectFilter redirect;
     private final @Nullable HTTPURLRewriteFilter rewrite;
+    private final @Nullable CorsPolicy cors;
     private final ForwardOptions options;
     private final Map<ResolvedBackend, ResolvedBackendTlsPolicy> tlsPolicies =
             new IdentityHashMap<>();
@@ -73,6 +79,7 @@ final class HttpRouteRuleAction {
                 HeaderModifier.of(filters, HTTPRouteFilter::getResponseHeaderModifier);
         this.redirect = first(filters, HTTPRouteFilter::getRequestRedirect);
         this.rewrite = first(filters, HTTPRouteFilter::getUrlRewrite);
+        this.cors = corsPolicy(first(filters, HTTPRouteFilter::getCors));
         var timeouts = plan.problem() == null ? plan.rule().getTimeouts() : null;
         this.options =
                 timeouts == null
@@ -81,7 +88,7 @@ final class HttpRouteRuleAction {
                                 ProxyTimeouts.DEFAULTS.withDeadlines(
                                         parseTimeout(timeouts.getRequest()),
                                         parseTimeout(timeouts.getBackendRequest())));
-        for (var backend : plan.backends()) {
+        for (var backend : plan.allBackends().toList()) {
             var policy = backend.problem() == null ? policies.policyFor(backend) : null;
             if (policy != null) {
                 tlsPolicies.put(backend, policy);
@@ -92,6 +99,19 @@ final class HttpRouteRuleAction {
     private static <T> @Nullable T first(
             List<HTTPRouteFilter> filters, Function<HTTPRouteFilter, @Nullable T> kind) {
         return filters.stream().map(kind).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private static @Nullable CorsPolicy corsPolicy(@Nullable HTTPCORSFilter filter) {
+        return filter == null
+                ? null
+                : new CorsPolicy(
+                        CorsPolicy.Dialect.GATEWAY_API,
+                        filter.getAllowOrigins(),
+                        String.join(", ", filter.getAllowMethods()),
+                        String.join(", ", filter.getAllowHeaders()),
+                        String.join(", ", filter.getExposeHeaders()),
+                        Boolean.TRUE.equals(filter.getAllowCredentials()),
+                        requireNonNullElse(filter.getMaxAge(), DEFAULT_CORS_SECONDS));
     }
 
     /** Parses a timeout. Returns null (no timeout) if the value is unset or zero. */
@@ -105,6 +125,12 @@ final class HttpRouteRuleAction {
         if (problem != null) {
             return serverError("the rule for this request is not served: " + problem.message());
         }
+        return cors == null
+                ? serve(incoming, matched)
+                : cors.apply(incoming, () -> serve(incoming, matched));
+    }
+
+    private RoutingDecision serve(IncomingRequest incoming, PathRule matched) {
         if (redirect != null) {
             return new RoutingDecision.Redirect(
                     requireNonNullElse(redirect.getStatusCode(), HttpStatus.FOUND_302),
@@ -115,11 +141,27 @@ final class HttpRouteRuleAction {
         if (backend == null) {
             return serverError("the rule for this request has no backend");
         }
+        var missing = problemOf(backend);
+        if (missing != null) {
+            return serverError(missing.message());
+        }
+        var forward = forward(incoming, matched, backend);
+        return plan.mirrors().isEmpty() ? forward : forward.withMirrors(mirrors(incoming, matched));
+    }
+
+    private @Nullable GatewayProblem problemOf(ResolvedBackend backend) {
         var policy = tlsPolicies.get(backend);
-        var missing = policy == null ? backend.problem() : policy.problem();
-        return missing == null
-                ? forward(incoming, matched, backend)
-                : serverError(missing.message());
+        return policy == null ? backend.problem() : policy.problem();
+    }
+
+    /** Returns the usable mirrors that get this request. */
+    private List<RoutingDecision.Forward> mirrors(IncomingRequest incoming, PathRule matched) {
+        return plan.mirrors().stream()
+                .filter(each ->
+                        problemOf(each.backend()) == null
+                                && random.applyAsInt(each.denominator()) < each.numerator())
+                .map(each -> forward(incoming, matched, each.backend()))
+                .toList();
     }
 
     /** gRPC requires the code UNAVAILABLE, which is how its clients read status 503. */
@@ -150,7 +192,7 @@ final class HttpRouteRuleAction {
         return secured.withProtocol(declared.usesTls() ? BackendProtocol.H2 : BackendProtocol.H2C);
     }
 
-    private RoutingDecision forward(
+    private RoutingDecision.Forward forward(
             IncomingRequest incoming, PathRule matched, ResolvedBackend backend) {
         var filters = backend.reference().getFilters();
         var ofRequest = HeaderModifier.of(filters, HTTPRouteFilter::getRequestHeaderModifier);

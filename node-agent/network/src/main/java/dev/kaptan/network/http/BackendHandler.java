@@ -15,12 +15,12 @@ import java.net.ProtocolException;
 
 /**
  * The Pod's side of the proxy: an HTTP/2 stream, or in its subclass an HTTP/1.1 connection. It
- * reports to one {@link ForwardedRequest} at a time.
+ * reports to one {@link BackendListener} at a time.
  */
 class BackendHandler extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
-    private @Nullable ForwardedRequest user;
+    private @Nullable BackendListener user;
 
     BackendHandler(Channel channel) {
         this.channel = channel;
@@ -31,7 +31,7 @@ class BackendHandler extends ChannelInboundHandlerAdapter {
     }
 
     /** Writes a request head without flushing. */
-    void send(HttpRequest head, ForwardedRequest sender) {
+    void send(HttpRequest head, BackendListener sender) {
         user = sender;
         ProxyChannels.write(channel, head);
     }

@@ -40,6 +40,10 @@ final class DirectResponses {
         return response;
     }
 
+    static FullHttpResponse noContent() {
+        return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.NO_CONTENT);
+    }
+
     /** Returns an informational (1xx) response. */
     static FullHttpResponse interim(HttpResponseStatus status, HttpHeaders headers) {
         return new DefaultFullHttpResponse(

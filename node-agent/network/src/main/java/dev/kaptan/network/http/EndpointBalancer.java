@@ -56,7 +56,6 @@ public final class EndpointBalancer implements BackendSelector {
                                 }));
     }
 
-    /** Picks the less busy of two random endpoints, so that a slow one receives few requests. */
     @Override
     public @Nullable BackendEndpoint choose(
             ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
@@ -70,8 +69,18 @@ public final class EndpointBalancer implements BackendSelector {
                                         ? serviceBackend
                                         : serviceBackend.preferring(null),
                                 this::servers);
-        var left =
-                tried.isEmpty() ? all : all.stream().filter(each -> !tried.contains(each)).toList();
+        return pick(
+                tried.isEmpty() ? all : all.stream().filter(each -> !tried.contains(each)).toList(),
+                preferred,
+                random);
+    }
+
+    /**
+     * Picks the preferred endpoint, or else the less busy of two random ones, so that a slow one
+     * receives few requests.
+     */
+    static @Nullable BackendEndpoint pick(
+            List<BackendEndpoint> left, @Nullable Long preferred, RandomGenerator random) {
         if (left.isEmpty()) {
             return null;
         }

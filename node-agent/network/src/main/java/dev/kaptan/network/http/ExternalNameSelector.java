@@ -4,9 +4,11 @@ import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
+import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -43,6 +45,14 @@ public final class ExternalNameSelector implements BackendSelector {
     @Override
     public @Nullable BackendEndpoint choose(
             ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
+        if (serviceBackend.isExternal()) {
+            return enabled.getAsBoolean() && tried.isEmpty()
+                    ? external(
+                            serviceBackend.service().name(),
+                            serviceBackend.number(),
+                            BackendProtocol.HTTP)
+                    : null;
+        }
         var service = enabled.getAsBoolean() ? services.apply(serviceBackend.service()) : null;
         if (service == null || !"ExternalName".equals(service.getSpec().getType())) {
             return pods.choose(serviceBackend, tried);
@@ -53,11 +63,26 @@ public final class ExternalNameSelector implements BackendSelector {
         var host = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
         var alias = clusterService(host);
         if (alias != null) {
-            return pods.choose(new ServiceBackend(alias, null, port), tried);
+            return pods.choose(
+                    new ServiceBackend(alias, null, port).preferring(serviceBackend.preferred()),
+                    tried);
         }
         var protocol =
                 BackendProtocol.ofAppProtocol(declared == null ? null : declared.getAppProtocol());
-        return port == 0 || !tried.isEmpty() ? null : new BackendEndpoint(host, port, protocol);
+        return port == 0 || !tried.isEmpty() ? null : external(host, port, protocol);
+    }
+
+    /** The connector takes an IP address for a Pod's, so it must pass the resolver's check here. */
+    private static @Nullable BackendEndpoint external(
+            String host, int port, BackendProtocol protocol) {
+        try {
+            if (NetUtil.createInetAddressFromIpAddressString(host) != null) {
+                ExternalNameResolver.SYSTEM.resolve(host, port);
+            }
+            return new BackendEndpoint(host, port, protocol);
+        } catch (IOException _) {
+            return null;
+        }
     }
 
     /** Follows a numeric {@code targetPort}, as ingress-nginx does. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Sends one request to a Pod and relays the response. Bodies stream in both directions at once.
  * Confined to the client's event loop.
  */
-final class ForwardedRequest {
+final class ForwardedRequest implements BackendListener {
 
     /** A deleted Pod briefly remains an endpoint, so an attempt can fail. */
     private static final int MAX_ATTEMPTS = 3;
@@ -165,16 +165,19 @@ final class ForwardedRequest {
         }
     }
 
-    void onBackendWritabilityChanged() {
+    @Override
+    public void onBackendWritabilityChanged() {
         exchange.onWritabilityChanged();
     }
 
-    void onBackendReadComplete() {
+    @Override
+    public void onBackendReadComplete() {
         client.channel.flush();
         exchange.onProgress();
     }
 
-    void onResponsePart(HttpObject part) {
+    @Override
+    public void onResponsePart(HttpObject part) {
         if (part.decoderResult().isFailure()) {
             ReferenceCountUtil.release(part);
             onBackendFailure(part.decoderResult().cause());
@@ -213,6 +216,11 @@ final class ForwardedRequest {
                         : 0;
         try {
             ProxyHeaders.forwardResponse(head.headers(), request.forward().responseHeaders());
+            var affinity = request.forward().affinityCookie();
+            var cookie = affinity == null ? null : affinity.apply(requireNonNull(endpoint));
+            if (cookie != null) {
+                head.headers().add("Set-Cookie", cookie);
+            }
             return true;
         } catch (IllegalArgumentException _) {
             exchange.fail(
@@ -262,13 +270,13 @@ final class ForwardedRequest {
                     client.channel, DirectResponses.interim(head.status(), head.headers()));
             var upgraded = requireNonNull(backend).channel();
             backend = null;
-            exchange.cancel();
+            exchange.onUpgrade();
             ByteRelay.join(client.channel, upgraded);
         }
     }
 
-    /** Called when the connection or stream to the Pod ends before the response does. */
-    void onBackendFailure(Throwable cause) {
+    @Override
+    public void onBackendFailure(Throwable cause) {
         if (request.isRepeatable() && !exchange.hasResponded()) {
             retryOrFail(cause);
         } else {

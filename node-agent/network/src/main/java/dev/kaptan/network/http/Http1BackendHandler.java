@@ -72,7 +72,7 @@ final class Http1BackendHandler extends BackendHandler {
     }
 
     @Override
-    void send(HttpRequest head, ForwardedRequest sender) {
+    void send(HttpRequest head, BackendListener sender) {
         headRequest = head.method().equals(HttpMethod.HEAD);
         super.send(head, sender);
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Runs HTTP reverse proxies on ephemeral loopback ports. Each port speaks HTTP/1.1 and HTTP/2, or
@@ -102,6 +103,39 @@ public final class HttpProxyServer implements AutoCloseable {
      */
     public int open(HttpRouter router, @Nullable SniKeyManager certificates) {
         return listen(router, certificates != null, false, ProxyListener.http(certificates));
+    }
+
+    /**
+     * Starts an HTTPS server that relays the connections for some server names unread.
+     *
+     * @param passthrough returns the current router for those, or null if there are none
+     */
+    public int open(
+            HttpRouter router,
+            SniKeyManager certificates,
+            Supplier<@Nullable StreamRouter> passthrough) {
+        var https = ProxyListener.http(certificates);
+        return listen(
+                router,
+                true,
+                false,
+                (channel, context) -> {
+                    var streams = passthrough.get();
+                    if (streams == null) {
+                        https.accept(channel, context);
+                        return;
+                    }
+                    channel.pipeline()
+                            .addLast(
+                                    new ServerNameDecoder(name -> {
+                                        var backend = streams.route(name, clientOf(channel));
+                                        if (backend == null) {
+                                            https.accept(channel, context);
+                                        } else {
+                                            StreamConnector.install(channel, context, backend);
+                                        }
+                                    }));
+                });
     }
 
     /** Starts a server that relays TLS connections by their server name, and returns its port. */

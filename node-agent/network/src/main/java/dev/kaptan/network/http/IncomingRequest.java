@@ -1,7 +1,9 @@
 package dev.kaptan.network.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,5 +54,15 @@ public record IncomingRequest(
         } catch (IllegalArgumentException _) {
             return null;
         }
+    }
+
+    /** Returns the value of the first cookie of a name, or null if there is none. */
+    public @Nullable String cookie(String name) {
+        return headers.getAll(HttpHeaderNames.COOKIE).stream()
+                .flatMap(header -> ServerCookieDecoder.LAX.decodeAll(header).stream())
+                .filter(cookie -> cookie.name().equals(name))
+                .map(cookie -> cookie.value())
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -13,8 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One request of a client and the response to it. The exchange routes the request, and responds
@@ -41,6 +43,10 @@ final class ProxyExchange {
     private Stage stage = Stage.AWAITING_RESPONSE;
     private boolean requestEnded;
     private @Nullable ForwardedRequest forwarded;
+    private @Nullable SideRequest subrequest;
+
+    /** The filters around the decision, innermost first. */
+    private List<RoutingDecision.Filtered> filters = List.of();
 
     /** When data last moved in either direction, from {@link System#nanoTime()}. */
     private long lastProgress = System.nanoTime();
@@ -71,6 +77,20 @@ final class ProxyExchange {
                 case RoutingDecision.Redirect redirect -> respond(DirectResponses.of(redirect));
                 case RoutingDecision.Reject reject -> reject(reject);
                 case RoutingDecision.Deferred(var slow) -> defer(slow);
+                case RoutingDecision.NoContent _ -> respond(DirectResponses.noContent());
+                case RoutingDecision.Filtered filtered -> {
+                    filters = Stream.concat(Stream.of(filtered), filters.stream()).toList();
+                    carryOut(filtered::decision);
+                }
+                case RoutingDecision.Subrequest asked -> {
+                    subrequest =
+                            SideRequest.subrequest(
+                                    head,
+                                    client,
+                                    asked,
+                                    response -> resume(() -> asked.then().apply(response)));
+                    subrequest.start();
+                }
             }
         } catch (BadRequestException e) {
             reject(e.rejection());
@@ -86,17 +106,41 @@ final class ProxyExchange {
                 decision,
                 () -> {
                     if (isOpen()) {
-                        carryOut(decision::get);
+                        resume(decision::get);
+                        return;
+                    }
+                    for (var late = decision.getNow();
+                            late instanceof RoutingDecision.Filtered filtered;
+                            late = filtered.decision()) {
+                        filtered.done().run();
                     }
                 });
     }
 
-    private void forward(RoutingDecision.Forward forward) throws BadRequestException {
+    /** Carries out a decision that came later, while the client was not being read. */
+    private void resume(Callable<RoutingDecision> decision) {
+        carryOut(decision);
+        if (forwarded != null) {
+            forwarded.flush();
+            onWritabilityChanged();
+        }
+    }
+
+    private void forward(RoutingDecision.Forward decided) throws BadRequestException {
+        var forward = decided;
+        for (var filter : filters) {
+            forward = forward.withRequestHeaders(filter.requestHeaders());
+        }
         long limit = forward.options().maxBodyBytes();
         body.limitTo(limit);
         if (HttpUtil.getContentLength(head, 0L) > limit || body.isTooLarge()) {
             failAsTooLarge();
             return;
+        }
+        for (var copy : forward.mirrors()) {
+            var mirror = SideRequest.mirror(head, client, copy);
+            body.copyTo(mirror);
+            mirror.start();
         }
         forwarded =
                 new ForwardedRequest(this, client, BackendRequest.of(head, client, forward), body);
@@ -163,6 +207,7 @@ final class ProxyExchange {
     void respond(HttpObject part) {
         if (part instanceof HttpResponse response) {
             stage = Stage.RESPONDING;
+            filter(response);
             client.frame(response, requestEnded);
         }
         if (part instanceof LastHttpContent) {
@@ -171,6 +216,16 @@ final class ProxyExchange {
             client.finish(part);
         } else {
             ProxyChannels.write(client.channel, part);
+        }
+    }
+
+    private void filter(HttpResponse response) {
+        for (var filter : filters) {
+            try {
+                ProxyHeaders.change(response.headers(), filter.responseHeaders());
+            } catch (IllegalArgumentException e) {
+                LOG.debug("a filter sets an invalid response header", e);
+            }
         }
     }
 
@@ -197,9 +252,22 @@ final class ProxyExchange {
         end(Stage.CANCELLED);
     }
 
+    /** Ends the exchange, whose connections now carry another protocol. */
+    void onUpgrade() {
+        filters.forEach(
+                filter -> ProxyChannels.whenDone(client.channel.closeFuture(), filter.done()));
+        filters = List.of();
+        cancel();
+    }
+
     private void end(Stage last) {
         stage = last;
         body.discard();
+        if (subrequest != null) {
+            subrequest.onExchangeEnd();
+        }
+        filters.forEach(filter -> filter.done().run());
+        filters = List.of();
         if (forwarded != null) {
             forwarded.close();
             forwarded = null;

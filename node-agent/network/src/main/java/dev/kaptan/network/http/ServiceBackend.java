@@ -26,6 +26,15 @@ public record ServiceBackend(
         this(service, name, number, false, null);
     }
 
+    /** Returns a backend outside the cluster, which only {@link ExternalNameSelector} serves. */
+    public static ServiceBackend external(String host, int port) {
+        return new ServiceBackend(new ObjectKey(null, host), null, port);
+    }
+
+    public boolean isExternal() {
+        return service.namespace() == null;
+    }
+
     public ServiceBackend preferring(@Nullable Long endpoint) {
         return new ServiceBackend(service, name, number, udp, endpoint);
     }

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** HTTP basic authentication (RFC 7617) against the users in a Secret. Thread-safe. */
 final class BasicAuth {
@@ -142,8 +143,11 @@ final class BasicAuth {
         return users;
     }
 
-    /** Returns {@code granted} if the request has valid credentials, and a challenge otherwise. */
-    RoutingDecision guard(IncomingRequest request, RoutingDecision granted) {
+    /**
+     * Returns what {@code granted} decides if the request has valid credentials, and a challenge
+     * otherwise.
+     */
+    RoutingDecision guard(IncomingRequest request, Supplier<RoutingDecision> granted) {
         var credentials = credentials(request.headers().get(HttpHeaderNames.AUTHORIZATION));
         int colon = credentials.indexOf(':');
         var hash = colon < 0 ? null : users.get(credentials.substring(0, colon));
@@ -153,7 +157,7 @@ final class BasicAuth {
         var user = credentials.substring(0, colon);
         var password = credentials.substring(colon + 1).getBytes(ISO_8859_1);
         return wasAccepted(user, password)
-                ? granted
+                ? granted.get()
                 : new RoutingDecision.Deferred(() -> verify(user, password, hash, granted));
     }
 
@@ -175,7 +179,7 @@ final class BasicAuth {
     }
 
     private RoutingDecision verify(
-            String user, byte[] password, PasswordHash hash, RoutingDecision granted) {
+            String user, byte[] password, PasswordHash hash, Supplier<RoutingDecision> granted) {
         if (!awaitPermit()) {
             return new RoutingDecision.Reject(
                     HttpResponseStatus.TOO_MANY_REQUESTS.code(),
@@ -186,7 +190,7 @@ final class BasicAuth {
                 return challenge;
             }
             accepted.put(user, Sha256.of(password));
-            return granted;
+            return granted.get();
         } finally {
             hashing.release();
         }

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The routes for one host name of Ingress rules.
@@ -27,8 +28,15 @@ import java.util.stream.Collectors;
  * @param paths in the order in which they are tried
  * @param otherwise the default backend
  * @param cost the sum of the paths' {@link IngressPath#cost}
+ * @param appRoot where requests for the root go, or null
+ * @param passthrough the route that gets the host's TLS connections unread, or null
  */
-record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, long cost) {
+record HostRoutes(
+        List<IngressRoute> paths,
+        @Nullable IngressRoute otherwise,
+        long cost,
+        @Nullable NginxTemplate appRoot,
+        @Nullable IngressRoute passthrough) {
 
     /**
      * What one Ingress says about a host.
@@ -50,10 +58,16 @@ record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, lo
      * Builds the routes. As in ingress-nginx, one regular expression makes all paths of the host
      * regular expressions, but never those of another namespace.
      *
-     * @param rules oldest Ingress first
+     * @param all oldest Ingress first
+     * @param owner the namespace that owns the host, or null for rules without a host
      */
     static HostRoutes of(
-            List<Rule> rules, IngressProblems problems, ObjectIsolation<HasMetadata> isolation) {
+            List<Rule> all,
+            @Nullable String owner,
+            IngressProblems problems,
+            ObjectIsolation<HasMetadata> isolation) {
+        var rules = all.stream().filter(rule -> rule.options().canary() == null).toList();
+        var canaries = new Canaries(all, owner != null);
         var regex = namespaces(rules, rule -> rule.paths().stream().anyMatch(rule::isRegex));
         var closed =
                 namespaces(
@@ -63,7 +77,7 @@ record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, lo
         IngressRoute otherwise = null;
         for (var rule : rules) {
             boolean refused =
-                    closed.contains(rule.namespace())
+                    (owner == null ? closed.contains(rule.namespace()) : !closed.isEmpty())
                             || rule.options().refusal() != IngressOptions.Refusal.NONE;
             for (var each : rule.paths()) {
                 var backend = target(rule.namespace(), each.getBackend());
@@ -86,24 +100,75 @@ record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, lo
                                     path,
                                     backend,
                                     rule.options(),
-                                    refused || path instanceof IngressPath.Invalid));
+                                    refused || path instanceof IngressPath.Invalid,
+                                    canaries.take(rule, each, path)));
                 }
             }
-            otherwise = otherwise == null ? defaultRoute(rule, refused) : otherwise;
+            otherwise = otherwise == null ? defaultRoute(rule, refused, canaries) : otherwise;
         }
+        canaries.reportUnused(problems);
         // The sort is stable, so the oldest Ingress stays first among equal paths.
         paths.sort(Comparator.comparingInt(each -> -each.path().precedence()));
         return new HostRoutes(
                 List.copyOf(paths),
                 otherwise,
-                paths.stream().mapToLong(each -> each.path().cost()).sum());
+                paths.stream().mapToLong(each -> each.path().cost()).sum(),
+                rules.stream()
+                        .flatMap(rule -> Stream.ofNullable(rule.options().redirects().appRoot()))
+                        .findFirst()
+                        .orElse(null),
+                passthrough(
+                        rules,
+                        Stream.concat(paths.stream(), Stream.ofNullable(otherwise))
+                                .filter(each ->
+                                        Objects.equals(owner, each.backend().service().namespace()))
+                                .toList(),
+                        problems));
+    }
+
+    /**
+     * Returns the route for the host's TLS connections, unless they would evade a restriction.
+     *
+     * @param owned the routes of the namespace that owns the host
+     */
+    private static @Nullable IngressRoute passthrough(
+            List<Rule> rules, List<IngressRoute> owned, IngressProblems problems) {
+        var root =
+                owned.stream()
+                        .filter(each -> each.options().passthrough() && each.source().equals("/"))
+                        .findFirst()
+                        .orElse(null);
+        boolean usable =
+                root != null
+                        && owned.stream()
+                                .noneMatch(each ->
+                                        each.refused()
+                                                || each.options().restrictsRequests()
+                                                || !(each.options().sources().isOpen()
+                                                        || each.options()
+                                                                .sources()
+                                                                .equals(root.options().sources())));
+        for (var rule : rules) {
+            if (!usable && rule.options().passthrough() && !rule.paths().isEmpty()) {
+                problems.report(
+                        rule.ingress(),
+                        IngressProblems.BAD_ANNOTATION,
+                        NginxAnnotations.PREFIX
+                                + "ssl-passthrough is ignored: "
+                                + (root == null
+                                        ? "it needs the path / of a host that this namespace owns"
+                                        : "the host has restrictions that need the proxy to"
+                                                + " terminate TLS"));
+            }
+        }
+        return usable ? root : null;
     }
 
     private static Set<String> namespaces(List<Rule> rules, Predicate<Rule> condition) {
         return rules.stream().filter(condition).map(Rule::namespace).collect(Collectors.toSet());
     }
 
-    private static String sourceOf(HTTPIngressPath path) {
+    static String sourceOf(HTTPIngressPath path) {
         return path.getPath() == null || path.getPath().isEmpty() ? "/" : path.getPath();
     }
 
@@ -135,17 +200,22 @@ record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, lo
         }
     }
 
-    private static @Nullable IngressRoute defaultRoute(Rule rule, boolean refused) {
+    private static @Nullable IngressRoute defaultRoute(
+            Rule rule, boolean refused, Canaries canaries) {
         var backend = target(rule.namespace(), rule.ingress().getSpec().getDefaultBackend());
         return backend == null
                 ? null
                 : new IngressRoute(
-                        "/", new IngressPath.TextPrefix(""), backend, rule.options(), refused);
+                        "/",
+                        new IngressPath.TextPrefix(""),
+                        backend,
+                        rule.options(),
+                        refused,
+                        canaries.ofDefaultBackend(rule));
     }
 
     /** Converts an Ingress backend. Returns null unless it refers to a Service port. */
-    private static @Nullable ServiceBackend target(
-            String namespace, @Nullable IngressBackend backend) {
+    static @Nullable ServiceBackend target(String namespace, @Nullable IngressBackend backend) {
         var service = backend == null ? null : backend.getService();
         if (service == null || service.getPort() == null) {
             return null;

@@ -1,6 +1,7 @@
 package dev.kaptan.network.ingress;
 
 import dev.kaptan.client.ingress.IngressClasses;
+import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -93,6 +94,27 @@ final class IngressBackendValidator {
                 : "the Service %s has no port %s"
                         .formatted(
                                 key, port.getNumber() == null ? port.getName() : port.getNumber());
+    }
+
+    /** Returns why the server of an {@code auth-url} cannot be asked, or null. */
+    static @Nullable String validateAuth(
+            ServiceBackend backend,
+            Function<ObjectKey, @Nullable Service> services,
+            boolean externalNames) {
+        if (backend.isExternal()) {
+            return externalNames
+                    ? null
+                    : "auth-url names the external server %s, so requests get status 500; name a Service as NAME.NAMESPACE.svc, or run: kubectl annotate ingressclass kaptan %s=true"
+                            .formatted(backend.service().name(), EXTERNAL_NAMES);
+        }
+        var service = services.apply(backend.service());
+        return service != null
+                        && ("ExternalName".equals(service.getSpec().getType())
+                                ? externalNames
+                                : hasPort(service, new ServiceBackendPort(null, backend.number())))
+                ? null
+                : "auth-url names port %d of the Service %s, which is not served, so requests get status 500"
+                        .formatted(backend.number(), backend.service());
     }
 
     private static boolean hasPort(Service service, ServiceBackendPort desired) {

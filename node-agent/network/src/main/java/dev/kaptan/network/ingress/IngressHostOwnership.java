@@ -2,6 +2,8 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.ingress.IngressClasses;
+
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 
@@ -10,19 +12,26 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Assigns each host to the namespace of the oldest Ingress that names it in a rule or a TLS entry.
- * Rules without a host belong to no namespace.
+ * Rules without a host belong to no namespace. If that namespace names the host only in the class
+ * nginx, it shares the host with the Ingresses of that class in other namespaces, as ingress-nginx
+ * merges them.
  *
  * @param ingresses the Ingresses, oldest first
  * @param namespaces the owning namespace by lowercase host
+ * @param guests the other namespaces that share a host, oldest first
  */
-record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespaces) {
+record IngressHostOwnership(
+        List<Ingress> ingresses, Map<String, String> namespaces, Map<String, Set<String>> guests) {
 
     private static final Comparator<Ingress> OLDEST_FIRST =
             Comparator.<Ingress, String>comparing(each ->
@@ -33,13 +42,32 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     static IngressHostOwnership of(Collection<Ingress> ingresses) {
         var sorted = ingresses.stream().sorted(OLDEST_FIRST).toList();
         var namespaces = new HashMap<String, String>();
+        var guests = new HashMap<String, Set<String>>();
+        var exclusive = new HashSet<String>();
         for (var ingress : sorted) {
-            Stream.concat(ruleHosts(ingress), tlsHosts(ingress))
-                    .filter(host -> !host.equals(IngressRouter.ANY))
-                    .forEach(host ->
-                            namespaces.putIfAbsent(host, ingress.getMetadata().getNamespace()));
+            var namespace = ingress.getMetadata().getNamespace();
+            for (var host :
+                    Stream.concat(ruleHosts(ingress), tlsHosts(ingress))
+                            .filter(each -> !each.equals(IngressRouter.ANY))
+                            .toList()) {
+                boolean owns = namespaces.computeIfAbsent(host, _ -> namespace).equals(namespace);
+                if (owns && !IngressClasses.isNginx(ingress)) {
+                    exclusive.add(host);
+                } else if (!owns && IngressClasses.isNginx(ingress)) {
+                    guests.computeIfAbsent(host, _ -> new LinkedHashSet<>()).add(namespace);
+                }
+            }
         }
-        return new IngressHostOwnership(sorted, Map.copyOf(namespaces));
+        guests.keySet().removeAll(exclusive);
+        return new IngressHostOwnership(sorted, Map.copyOf(namespaces), Map.copyOf(guests));
+    }
+
+    /** Returns the owner of a normalized host, and then its guests. */
+    List<String> namespacesOf(String host) {
+        return Stream.concat(
+                        Stream.ofNullable(namespaces.get(host)),
+                        guests.getOrDefault(host, Set.of()).stream())
+                .toList();
     }
 
     /** Returns the host in lowercase, or {@link IngressRouter#ANY} for null. */
@@ -75,7 +103,9 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     /** Returns whether the Ingress may serve a normalized host. */
     boolean allows(Ingress ingress, String host) {
         var owner = namespaces.get(host);
-        return owner == null || owner.equals(ingress.getMetadata().getNamespace());
+        return owner == null
+                || owner.equals(ingress.getMetadata().getNamespace())
+                || (guests.containsKey(host) && IngressClasses.isNginx(ingress));
     }
 
     /**
@@ -91,8 +121,9 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     }
 
     /**
-     * Chooses each host's certificate from the namespace that owns the host. The certificate for
-     * hosts without an owner comes from the oldest TLS entry that lists no hosts.
+     * Chooses each host's certificate from the namespace that owns the host, or else from a guest.
+     * The certificate for hosts without an owner comes from the oldest TLS entry that lists no
+     * hosts.
      *
      * @param offered the candidates, oldest Ingress first
      */
@@ -107,12 +138,16 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
                 chosen.putIfAbsent(IngressRouter.ANY, certificateCandidate.certificate());
             }
         }
-        namespaces.forEach((host, namespace) ->
-                IngressRouter.hosts(host).stream()
-                        .flatMap(name ->
-                                Stream.ofNullable(byNamespace.get(List.of(namespace, name))))
-                        .findFirst()
-                        .ifPresent(certificate -> chosen.put(host, certificate)));
+        namespaces
+                .keySet()
+                .forEach(host ->
+                        namespacesOf(host).stream()
+                                .flatMap(namespace ->
+                                        IngressRouter.hosts(host).stream()
+                                                .map(name -> List.of(namespace, name)))
+                                .flatMap(key -> Stream.ofNullable(byNamespace.get(key)))
+                                .findFirst()
+                                .ifPresent(certificate -> chosen.put(host, certificate)));
         return Map.copyOf(chosen);
     }
 

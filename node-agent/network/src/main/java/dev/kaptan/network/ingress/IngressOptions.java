@@ -2,6 +2,7 @@ package dev.kaptan.network.ingress;
 
 import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.BackendProtocol;
+import dev.kaptan.network.http.CorsPolicy;
 import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.ProxyTimeouts;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -22,16 +23,23 @@ import java.util.regex.Pattern;
  * them.
  *
  * @param regex whether the paths are regular expressions
- * @param canary whether the Ingress is meant to get only some requests of another; it gets none
+ * @param canary null unless the Ingress only gets some requests of another
+ * @param passthrough whether TLS connections for its hosts go to the Pod unread
  */
 record IngressOptions(
         Refusal refusal,
         SourceRanges sources,
+        @Nullable RateLimits limits,
         @Nullable BasicAuth auth,
+        @Nullable ExternalAuth externalAuth,
         HttpsRedirect httpsRedirect,
+        Redirects redirects,
+        @Nullable CorsPolicy cors,
         boolean regex,
         @Nullable RewriteTarget rewrite,
-        boolean canary,
+        @Nullable Canary canary,
+        @Nullable CookieAffinity affinity,
+        boolean passthrough,
         RequestHeaderRules requestHeaders,
         ForwardOptions forwarding) {
 
@@ -54,14 +62,23 @@ record IngressOptions(
      * @param secrets looks up a Secret; throws {@link IllegalArgumentException} if it cannot
      */
     static IngressOptions of(
-            Ingress ingress, Function<ObjectKey, Secret> secrets, IngressProblems problems) {
+            Ingress ingress,
+            IngressHostOwnership owners,
+            Function<ObjectKey, Secret> secrets,
+            IngressProblems problems) {
         var annotations = new NginxAnnotations(ingress, problems);
         var sources = SourceRanges.of(annotations);
         var auth = BasicAuth.of(ingress.getMetadata().getNamespace(), annotations, secrets);
         var redirect = HttpsRedirect.of(annotations, IngressClasses.isNginx(ingress));
         boolean regex = annotations.flag("use-regex", false);
         var rewrite = annotations.essential("rewrite-target", RewriteTarget::new);
-        boolean canary = isCanary(annotations);
+        var limits = RateLimits.of(ingress, annotations);
+        var externalAuth = ExternalAuth.of(ingress, annotations, owners);
+        var redirects = Redirects.of(annotations);
+        var cors = CorsAnnotations.read(annotations);
+        var canary = Canary.of(annotations);
+        var affinity = CookieAffinity.of(annotations);
+        boolean passthrough = annotations.flag("ssl-passthrough", false);
         var forwarding = forwarding(annotations);
         var requestHeaders =
                 RequestHeaderRules.of(annotations, auth != null, IngressClasses.isNginx(ingress));
@@ -73,11 +90,17 @@ record IngressOptions(
         return new IngressOptions(
                 refusal,
                 sources,
+                limits,
                 auth,
+                externalAuth,
                 redirect,
+                redirects,
+                cors,
                 regex,
                 rewrite == null || rewrite.template().isEmpty() ? null : rewrite,
                 canary,
+                affinity,
+                passthrough,
                 requestHeaders,
                 forwarding);
     }
@@ -91,8 +114,14 @@ record IngressOptions(
                 Refusal.WHOLE_HOSTS,
                 SourceRanges.of(none),
                 null,
+                null,
+                null,
                 HttpsRedirect.of(none, false),
+                Redirects.of(none),
+                null,
                 false,
+                null,
+                null,
                 null,
                 false,
                 RequestHeaderRules.NONE,
@@ -105,21 +134,19 @@ record IngressOptions(
     }
 
     boolean restrictsAccess() {
+        return !sources.isOpen() || restrictsRequests();
+    }
+
+    /** Returns whether a restriction needs the proxy to read the requests. */
+    boolean restrictsRequests() {
         return refusal != Refusal.NONE
-                || auth != null
-                || !sources.isOpen()
+                || authenticates()
+                || limits != null
                 || !requestHeaders.headers().isEmpty();
     }
 
-    private static boolean isCanary(NginxAnnotations annotations) {
-        boolean canary = annotations.flag("canary", false);
-        if (canary) {
-            annotations.warn(
-                    IngressProblems.UNSUPPORTED_ANNOTATION,
-                    NginxAnnotations.PREFIX
-                            + "canary is not supported; this Ingress gets no requests");
-        }
-        return canary;
+    boolean authenticates() {
+        return auth != null || externalAuth != null;
     }
 
     private static ForwardOptions forwarding(NginxAnnotations annotations) {

@@ -62,19 +62,21 @@ sealed interface IngressPath {
          * @throws IllegalArgumentException if it is invalid or too large
          */
         static Regex of(String source) {
+            return new Regex(
+                    source, compile(source, "^", Pattern.CASE_INSENSITIVE | Pattern.DOTALL));
+        }
+
+        static Pattern compile(String source, String anchor, int flags) {
             if (source.length() > MAX_LENGTH) {
                 throw new IllegalArgumentException("it is too long");
             }
             RegexSizeCheck.check(source);
             try {
-                var pattern =
-                        Pattern.compile(
-                                "^" + NginxUri.bytesOf(source),
-                                Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+                var pattern = Pattern.compile(anchor + NginxUri.bytesOf(source), flags);
                 if (pattern.programSize() > MAX_INSTRUCTIONS) {
                     throw new IllegalArgumentException("it is too large");
                 }
-                return new Regex(source, pattern);
+                return pattern;
             } catch (PatternSyntaxException e) {
                 throw new IllegalArgumentException(e.getDescription(), e);
             }

@@ -9,6 +9,7 @@ interface IngressProblems {
     String UNSUPPORTED_ANNOTATION = "UnsupportedAnnotation";
     String BAD_ANNOTATION = "BadAnnotation";
     String BAD_AUTH_SECRET = "BadAuthSecret";
+    String BAD_CANARY = "BadCanary";
     String BAD_PATH = "BadPath";
 
     void report(Ingress ingress, String reason, String message);

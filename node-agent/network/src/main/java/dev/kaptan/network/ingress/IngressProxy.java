@@ -89,7 +89,8 @@ public final class IngressProxy implements AutoCloseable {
     private record IngressInformers(
             Informer<IngressClass> classes,
             Informer<Service> services,
-            EndpointBalancer endpointBalancer) {}
+            BackendSelector backends,
+            TrafficState traffic) {}
 
     /**
      * Creates the proxy.
@@ -153,15 +154,12 @@ public final class IngressProxy implements AutoCloseable {
         }
         externalNames = IngressBackendValidator.allowExternalNames(classes);
         var owners = IngressHostOwnership.of(served);
-        routes = IngressRouter.of(owners, this::authSecret, this::report, isolation);
+        routes =
+                IngressRouter.of(
+                        owners, this::authSecret, watches.traffic(), this::report, isolation);
         releaseAuthSecrets();
         if (server == null) {
-            server =
-                    serve(
-                            new ExternalNameSelector(
-                                    watches.endpointBalancer(),
-                                    watches.services().store()::get,
-                                    () -> externalNames));
+            server = serve(watches.backends());
         }
         certificates.update(
                 owners,
@@ -200,8 +198,9 @@ public final class IngressProxy implements AutoCloseable {
     }
 
     private void report(Ingress ingress, String reason, String message) {
-        if (reason.equals(IngressProblems.BAD_AUTH_SECRET)) {
-            // The Secret may be created next, or its informer may not have synced yet.
+        if (reason.equals(IngressProblems.BAD_AUTH_SECRET)
+                || reason.equals(IngressProblems.BAD_CANARY)) {
+            // The other object may be created next, or its informer may not have synced yet.
             warningEvents.addIfPersistent(ingress, reason, message);
         } else {
             warningEvents.add(ingress, reason, message);
@@ -222,6 +221,14 @@ public final class IngressProxy implements AutoCloseable {
     /** Reports the Ingress's unusable backends, and adds the Services of all to {@code used}. */
     private void validateBackends(
             Ingress ingress, Function<ObjectKey, @Nullable Service> services, Set<ObjectKey> used) {
+        var auth = routes.authBackendOf(ingress);
+        if (auth != null) {
+            used.add(auth.service());
+            var problem = IngressBackendValidator.validateAuth(auth, services, externalNames);
+            if (problem != null) {
+                warningEvents.addIfPersistent(ingress, "BadBackend", problem);
+            }
+        }
         for (var backend : IngressBackendValidator.backends(ingress)) {
             var service = IngressBackendValidator.serviceOf(ingress, backend);
             if (service != null) {
@@ -238,6 +245,11 @@ public final class IngressProxy implements AutoCloseable {
     private IngressInformers watch() {
         var known = ingressInformers;
         if (known == null) {
+            var backends =
+                    new ExternalNameSelector(
+                            new EndpointBalancer(informers, new SplittableRandom()),
+                            informers.of(Service.class).store()::get,
+                            () -> externalNames);
             known =
                     new IngressInformers(
                             informers
@@ -252,7 +264,9 @@ public final class IngressProxy implements AutoCloseable {
                                                     enqueue();
                                                 }
                                             })),
-                            new EndpointBalancer(informers, new SplittableRandom()));
+                            backends,
+                            TrafficState.of(
+                                    backend -> backends.choose(backend, List.of()) != null));
             ingressInformers = known;
         }
         return known;
@@ -266,7 +280,8 @@ public final class IngressProxy implements AutoCloseable {
         int https =
                 started.open(
                         this::route,
-                        new SniKeyManager(certificates::identities, IngressRouter::hosts));
+                        new SniKeyManager(certificates::identities, IngressRouter::hosts),
+                        () -> routes.passthrough());
         var ports = Map.of(80, http, 443, https);
         var addresses = LocalhostPortChecker.addresses(ports.keySet());
         serviceProxy.serve(SERVICE, new HostProxyEndpoint(ports, addresses));

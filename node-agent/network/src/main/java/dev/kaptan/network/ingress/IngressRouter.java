@@ -2,6 +2,8 @@ package dev.kaptan.network.ingress;
 
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.network.http.StreamRouter;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
@@ -13,6 +15,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,15 +28,26 @@ import java.util.function.Predicate;
  * Selects the route for a request by the Ingress API's rules: most specific host, then longest
  * path, then exact before prefix. The oldest Ingress wins between equal rules. Only the namespace
  * that {@linkplain IngressHostOwnership owns} a host can serve it, also with its wildcard rules,
- * hostless rules and default backends. Immutable.
+ * hostless rules and default backends. Its guests add only their rules for that very host.
+ * Immutable.
  */
 final class IngressRouter {
 
     static final IngressRouter NONE =
-            new IngressRouter(IngressHostOwnership.of(List.of()), Map.of());
+            new IngressRouter(
+                    IngressHostOwnership.of(List.of()),
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    TrafficState.of(_ -> false));
 
     /** The host of a rule that names none, which matches every request host. */
     static final String ANY = "";
+
+    private static final RoutingDecision NOT_FOUND =
+            new RoutingDecision.Reject(
+                    HttpResponseStatus.NOT_FOUND.code(),
+                    "no Ingress has a rule for this host and path");
 
     /** The most steps of regular expressions to run on a thread that serves other connections. */
     private static final long MAX_INLINE_STEPS = 100_000;
@@ -51,7 +65,24 @@ final class IngressRouter {
     private final IngressHostOwnership owners;
     private final Map<Scope, HostRoutes> routes;
 
-    private IngressRouter(IngressHostOwnership owners, Map<Scope, HostRoutes> routes) {
+    private final Map<String, String> aliases;
+    private final Map<ObjectKey, ServiceBackend> authBackends;
+    private final TrafficState state;
+    private final boolean hasPassthrough;
+
+    /**
+     * @param aliases the hosts by the names that redirect to them
+     */
+    private IngressRouter(
+            IngressHostOwnership owners,
+            Map<Scope, HostRoutes> routes,
+            Map<String, String> aliases,
+            Map<ObjectKey, ServiceBackend> authBackends,
+            TrafficState state) {
+        this.aliases = aliases;
+        this.authBackends = authBackends;
+        this.state = state;
+        this.hasPassthrough = routes.values().stream().anyMatch(each -> each.passthrough() != null);
         this.owners = owners;
         this.routes = routes;
     }
@@ -64,9 +95,11 @@ final class IngressRouter {
     static IngressRouter of(
             IngressHostOwnership owners,
             Function<ObjectKey, Secret> secrets,
+            TrafficState state,
             IngressProblems problems,
             ObjectIsolation<HasMetadata> isolation) {
         var rules = new HashMap<Scope, List<HostRoutes.Rule>>();
+        var authBackends = new HashMap<ObjectKey, ServiceBackend>();
         isolation.forEach(
                 owners.ingresses(),
                 ingress -> {
@@ -74,13 +107,22 @@ final class IngressRouter {
                             Objects.requireNonNullElse(
                                     isolation.call(
                                             ingress,
-                                            () -> IngressOptions.of(ingress, secrets, problems)),
+                                            () ->
+                                                    IngressOptions.of(
+                                                            ingress, owners, secrets, problems)),
                                     IngressOptions.REFUSED);
+                    var auth = options.externalAuth();
+                    if (auth != null && auth.url().backend() != null) {
+                        authBackends.put(ObjectKey.of(ingress), auth.url().backend());
+                    }
                     pathsByHost(ingress)
                             .forEach((host, paths) -> {
-                                if (!options.canary() && owners.allows(ingress, host)) {
+                                if (owners.allows(ingress, host)) {
                                     var rule = new HostRoutes.Rule(ingress, options, paths);
-                                    scopes(rule.namespace(), host)
+                                    scopes(
+                                                    owners.namespaces()
+                                                            .getOrDefault(host, rule.namespace()),
+                                                    host)
                                             .forEach(scope ->
                                                     rules.computeIfAbsent(
                                                                     scope, _ -> new ArrayList<>())
@@ -94,9 +136,52 @@ final class IngressRouter {
                         scope,
                         HostRoutes.of(
                                 each,
+                                scope.host().equals(ANY) ? null : scope.namespace(),
                                 scope.namespace() == null ? (_, _, _) -> {} : problems,
                                 isolation)));
-        return new IngressRouter(owners, routes);
+        return new IngressRouter(owners, routes, aliases(owners, rules), authBackends, state);
+    }
+
+    /** An alias yields to rules for its name, and to another namespace that owns it. */
+    private static Map<String, String> aliases(
+            IngressHostOwnership owners, Map<Scope, List<HostRoutes.Rule>> rules) {
+        var aliases = new HashMap<String, String>();
+        rules.forEach((scope, all) -> {
+            var host = scope.host();
+            var alias = Redirects.aliasOf(host);
+            var owner = owners.namespaces().get(owners.ownedHostOf(alias));
+            if (!host.equals(ANY)
+                    && !host.startsWith("*")
+                    && !rules.containsKey(new Scope(owner, alias))
+                    && all.stream()
+                            .anyMatch(rule ->
+                                    rule.options().redirects().fromToWww()
+                                            && (owner == null || owner.equals(rule.namespace())))) {
+                aliases.put(alias, host);
+            }
+        });
+        return aliases;
+    }
+
+    TrafficState state() {
+        return state;
+    }
+
+    /** Returns the Service or external server of an Ingress's {@code auth-url}, or null. */
+    @Nullable ServiceBackend authBackendOf(Ingress ingress) {
+        return authBackends.get(ObjectKey.of(ingress));
+    }
+
+    /** Returns the router for {@code ssl-passthrough}, or null if no host has it. */
+    @Nullable StreamRouter passthrough() {
+        return hasPassthrough ? this::passthrough : null;
+    }
+
+    /** A client that is not allowed gets no backend, and then status 403 from the proxy. */
+    private @Nullable ServiceBackend passthrough(String serverName, InetAddress client) {
+        var candidates = candidates(serverName);
+        var route = candidates.isEmpty() ? null : candidates.getFirst().passthrough();
+        return route != null && route.options().sources().allows(client) ? route.backend() : null;
     }
 
     private static List<Scope> scopes(String namespace, String host) {
@@ -124,20 +209,39 @@ final class IngressRouter {
      * @param hasCertificate whether a request host is listed under {@code spec.tls}
      */
     RoutingDecision route(IncomingRequest request, Predicate<String> hasCertificate) {
+        var host = aliases.get(request.host());
+        if (host != null && !request.path().startsWith(HttpsRedirect.ACME_PATH)) {
+            return Redirects.fromAlias(request, host);
+        }
         var candidates = candidates(request.host());
+        var appRoot = candidates.isEmpty() ? null : candidates.getFirst().appRoot();
+        if (appRoot != null && request.path().equals("/")) {
+            return Redirects.to(HttpResponseStatus.FOUND.code(), appRoot.expand(request));
+        }
+        return resolve(
+                candidates,
+                request,
+                route -> route == null ? NOT_FOUND : route.decide(request, hasCertificate, this));
+    }
+
+    /** Decides by the route of a request, which is null if there is none. */
+    RoutingDecision resolve(
+            IncomingRequest request, Function<@Nullable IngressRoute, RoutingDecision> then) {
+        return resolve(candidates(request.host()), request, then);
+    }
+
+    private static RoutingDecision resolve(
+            List<HostRoutes> candidates,
+            IncomingRequest request,
+            Function<@Nullable IngressRoute, RoutingDecision> then) {
         long steps = 0;
         for (var each : candidates) {
             steps += each.cost() * request.path().length();
         }
         if (steps <= MAX_INLINE_STEPS) {
-            return decide(candidates, request, hasCertificate);
+            return decide(candidates, request, then);
         }
-        return new RoutingDecision.Deferred(() -> {
-            var decision = decide(candidates, request, hasCertificate);
-            return decision instanceof RoutingDecision.Deferred later
-                    ? later.decision().get()
-                    : decision;
-        });
+        return new RoutingDecision.Deferred(() -> decide(candidates, request, then));
     }
 
     private List<HostRoutes> candidates(String host) {
@@ -155,7 +259,7 @@ final class IngressRouter {
     private static RoutingDecision decide(
             List<HostRoutes> candidates,
             IncomingRequest request,
-            Predicate<String> hasCertificate) {
+            Function<@Nullable IngressRoute, RoutingDecision> then) {
         var path = request.path();
         if (path.length() > MAX_REGEX_INPUT
                 && !candidates.isEmpty()
@@ -170,11 +274,7 @@ final class IngressRouter {
         if (decoded != null && decoded.restrictsAccess()) {
             route = decoded;
         }
-        return route == null
-                ? new RoutingDecision.Reject(
-                        HttpResponseStatus.NOT_FOUND.code(),
-                        "no Ingress has a rule for this host and path")
-                : route.decide(request, hasCertificate);
+        return then.apply(route);
     }
 
     /** Returns null if no rule matches the raw path and there is no default backend. */

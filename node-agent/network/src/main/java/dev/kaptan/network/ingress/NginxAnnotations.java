@@ -9,9 +9,13 @@ import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the ingress-nginx annotations of one Ingress and remembers which were read, so that the
@@ -20,6 +24,8 @@ import java.util.function.Function;
 final class NginxAnnotations {
 
     static final String PREFIX = "nginx.ingress.kubernetes.io/";
+
+    private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
     private final Ingress ingress;
     private final IngressProblems problems;
@@ -56,6 +62,11 @@ final class NginxAnnotations {
         }
     }
 
+    /** Like {@link #setting}, but without a default. */
+    <T> @Nullable T optional(String name, Function<String, T> parser) {
+        return setting(name, parser.andThen(Optional::of), Optional.<T>empty()).orElse(null);
+    }
+
     /** Parses an annotation without which no request may pass. An invalid value refuses all. */
     <T> @Nullable T essential(String name, Function<String, T> parser) {
         var value = take(name);
@@ -71,6 +82,30 @@ final class NginxAnnotations {
 
     boolean flag(String name, boolean otherwise) {
         return setting(name, NginxAnnotations::parseBoolean, otherwise);
+    }
+
+    /** Reads an optional setting that must match a pattern. */
+    String text(String name, Pattern form, String otherwise) {
+        return setting(name, value -> require(form, value), otherwise);
+    }
+
+    static String require(Pattern form, String value) {
+        if (!form.matcher(value).matches()) {
+            throw new IllegalArgumentException("it must match " + form);
+        }
+        return value;
+    }
+
+    static int parseCount(String text) {
+        return Integer.parseInt(require(COUNT, text));
+    }
+
+    /** Splits a value at commas, and leaves out empty entries. */
+    static List<String> parseList(String text) {
+        return Stream.of(text.split(","))
+                .map(String::strip)
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 
     static boolean parseBoolean(String text) {

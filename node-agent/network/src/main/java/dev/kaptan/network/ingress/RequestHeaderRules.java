@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,8 +24,6 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
     private static final String DIRECTIVE = "proxy_set_header";
     private static final String SNIPPET = "configuration-snippet";
     private static final Pattern NAME = Pattern.compile("[\\w-]+");
-    private static final Pattern VALUE = Pattern.compile("[ -~]*");
-    private static final Pattern VARIABLE = Pattern.compile("\\$(\\w*)");
 
     /** The usual lines for WebSockets, which the proxy needs no configuration for. */
     private static final Pattern UPGRADE_HEADER =
@@ -37,51 +33,21 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
             Pattern.compile(
                     "(?i)content-length|transfer-encoding|te|upgrade|expect|keep-alive|proxy-(?:connection|auth.*)");
 
-    private static final Map<String, Function<IncomingRequest, String>> VARIABLES =
-            Map.of(
-                    "host",
-                    IncomingRequest::host,
-                    "http_host",
-                    request -> request.headers().get("Host", ""),
-                    "scheme",
-                    RequestHeaderRules::scheme,
-                    "request_uri",
-                    IncomingRequest::target,
-                    "remote_addr",
-                    request -> request.client().getHostAddress(),
-                    "proxy_add_x_forwarded_for",
-                    request -> request.client().getHostAddress());
-
     /**
-     * @param value may contain nginx variables; empty to remove the header
+     * @param value empty to remove the header
      */
-    record Header(String name, String value) {
-
+    record Header(String name, NginxTemplate value) {
         Header {
             if (!NAME.matcher(name).matches()
                     || FRAMING_HEADER.matcher(name).matches()
-                    || !VALUE.matcher(value).matches()
-                    || (value.isBlank() && name.equalsIgnoreCase("Host"))) {
+                    || (value.text().isBlank() && name.equalsIgnoreCase("Host"))) {
                 throw new IllegalArgumentException(
                         "the header " + name + " cannot be set to that value");
             }
-            VARIABLE.matcher(value)
-                    .results()
-                    .filter(each -> !VARIABLES.containsKey(each.group(1)))
-                    .findFirst()
-                    .ifPresent(unknown -> {
-                        throw new IllegalArgumentException(
-                                "the variable " + unknown.group() + " is not supported");
-                    });
         }
 
-        String valueFor(IncomingRequest request) {
-            return VARIABLE.matcher(value)
-                    .replaceAll(each ->
-                            Matcher.quoteReplacement(
-                                    Objects.requireNonNull(VARIABLES.get(each.group(1)))
-                                            .apply(request)))
-                    .strip();
+        Header(String name, String value) {
+            this(name, new NginxTemplate(value));
         }
     }
 
@@ -140,6 +106,19 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
                 .toList();
     }
 
+    /**
+     * Parses a snippet that may only set headers.
+     *
+     * @throws IllegalArgumentException if it does anything else
+     */
+    static List<Header> parse(String snippet) {
+        var directives = NginxSnippet.directives(snippet);
+        if (directives == null || !directives.stream().allMatch(RequestHeaderRules::setsHeader)) {
+            throw new IllegalArgumentException("only " + DIRECTIVE + " is supported");
+        }
+        return directives.stream().map(words -> new Header(words.get(1), words.get(2))).toList();
+    }
+
     /** Returns whether the proxy does what a directive in the given annotation asks for. */
     static boolean applies(String annotation, List<String> directive) {
         return annotation.equals(NginxAnnotations.PREFIX + SNIPPET)
@@ -156,14 +135,10 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
                 && UPGRADE_HEADER.matcher(words.get(1) + ": " + words.get(2)).matches();
     }
 
-    private static String scheme(IncomingRequest request) {
-        return request.secure() ? "https" : "http";
-    }
-
     /** Changes the headers that go to the Pod. */
     void apply(IncomingRequest request, HttpHeaders outgoing) {
         // Computed first, because the request's headers may be the outgoing ones.
-        var values = headers.stream().map(each -> each.valueFor(request)).toList();
+        var values = headers.stream().map(each -> each.value().expand(request)).toList();
         if (plainNamesOnly || !headers.isEmpty()) {
             for (var name : List.copyOf(outgoing.names())) {
                 if (!isPlain(name) && (plainNamesOnly || imitatesRule(name))) {
@@ -171,7 +146,8 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
                 }
             }
         }
-        outgoing.set("X-Forwarded-Scheme", scheme(request)).set("X-Scheme", scheme(request));
+        outgoing.set("X-Forwarded-Scheme", NginxTemplate.scheme(request))
+                .set("X-Scheme", NginxTemplate.scheme(request));
         for (int i = 0; i < headers.size(); i++) {
             outgoing.remove(headers.get(i).name());
             if (!values.get(i).isEmpty()) {
@@ -187,6 +163,7 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
     /** CGI-style servers do not tell a hyphen from other punctuation. */
     private boolean imitatesRule(String name) {
         var hyphenated = name.replaceAll("[^A-Za-z0-9]", "-");
-        return headers.stream().anyMatch(each -> each.name().equalsIgnoreCase(hyphenated));
+        return headers.stream()
+                .anyMatch(each -> each.name().replace('_', '-').equalsIgnoreCase(hyphenated));
     }
 }

@@ -27,7 +27,7 @@ record SourceRanges(@Nullable List<IpPrefix> allowed, List<IpPrefix> denied) {
                 allowed == null ? older : allowed, requireNonNullElse(denied, List.of()));
     }
 
-    private static List<IpPrefix> parse(String list) {
+    static List<IpPrefix> parse(String list) {
         return Stream.of(list.split(",", -1)).map(String::strip).map(SourceRanges::range).toList();
     }
 

@@ -71,6 +71,8 @@ final class UnsupportedAnnotations {
         }
         return name.equals("proxy-ssl-verify")
                 ? !value.equals("off")
-                : !value.isEmpty() && RESTRICTING.matcher(name).matches();
+                : !value.isEmpty()
+                        && RESTRICTING.matcher(name).matches()
+                        && !ExternalAuth.TUNING.matcher(name).matches();
     }
 }

@@ -2,6 +2,8 @@ package dev.kaptan.network.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
@@ -40,8 +42,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Tests the routes other than HTTPRoutes, and BackendTLSPolicies with the results that the Gateway
- * API's conformance cases expect.
+ * Tests the kinds of routes, their filters, and BackendTLSPolicies with the results that the
+ * Gateway API's conformance cases expect.
  */
 class RouteKindsTest {
 
@@ -265,6 +267,76 @@ class RouteKindsTest {
         assertThat(describe(decide(host, "/", ""))).isEqualTo(expected);
     }
 
+    /** The random number is always the maximum, so only a mirror of all requests gets one. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "name: b | | b c",
+                "name: b | , percent: 99 | c",
+                "name: b | , fraction: {numerator: 7, denominator: 7} | b c",
+                "name: missing | | c",
+                "name: b, namespace: other | | c"
+            })
+    void mirrorsTheRequestsOfBothKindsToPermittedBackends(
+            String backend, String share, String expected) {
+        var mirror = "{type: RequestMirror, requestMirror: {backendRef: {port: 80, %s}%s}}";
+        var rules =
+                "rules: [{matches: [{}], backendRefs: [{name: a, port: 80}], filters: [%s, %s]}]"
+                        .formatted(
+                                mirror.formatted(backend, requireNonNullElse(share, "")),
+                                mirror.formatted("name: c", ""));
+        http("hostnames: [http], " + rules);
+        grpc("hostnames: [grpc], " + rules);
+
+        for (var host : List.of("http", "grpc")) {
+            assertThat(((RoutingDecision.Forward) decide(host, "/", "")).mirrors())
+                    .map(RouteKindsTest::describe)
+                    .containsExactly(expected.split(" "));
+        }
+        assertThat(resolved().getFirst().unresolved()).hasSize(backend.equals("name: b") ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    https://a.example     | https://a.example      | true
+                    https://a.example:443 | https://A.example      | true
+                    https://a.example     | https://a.example:8443 | false
+                    https://a.example     | http://a.example       | false
+                    https://*.example     | https://b.a.example    | true
+                    https://*.a.example   | https://ba.example     | false
+                    https://*.example     | https://a.example.org  | false
+                    *                     | https://a.example:1    | true
+                    """)
+    void corsEchoesAnAllowedOrigin(String allowed, String origin, boolean expected) {
+        http(
+                "rules: [{matches: [{}], backendRefs: [{name: a, port: 80}], filters: [{type: CORS, cors: {allowOrigins: ['%s'], allowMethods: ['*'], allowHeaders: ['*'], allowCredentials: true}}]}]"
+                        .formatted(allowed));
+        var plain = (RoutingDecision.Filtered) decide("h", "/", "Method=OPTIONS Origin=" + origin);
+        var preflight =
+                (RoutingDecision.Filtered)
+                        decide(
+                                "h",
+                                "/",
+                                "Method=OPTIONS Access-Control-Request-Method=PUT"
+                                        + " Access-Control-Request-Headers=x-a Origin="
+                                        + origin);
+        var headers = new DefaultHttpHeaders();
+        preflight.responseHeaders().accept(headers);
+
+        assertThat(describe(plain.decision())).isEqualTo("a");
+        assertThat(preflight.decision()).isInstanceOf(RoutingDecision.NoContent.class);
+        assertThat(headers.entries())
+                .map(each -> each.getValue())
+                .isEqualTo(
+                        expected
+                                ? List.of("Origin", origin, "true", "PUT", "x-a", "5")
+                                : List.of("Origin"));
+    }
+
     private Map<Integer, StreamPortRouter> streamPorts(RouteKind kind) {
         return StreamPortRouter.of(
                 kind,
@@ -354,7 +426,7 @@ class RouteKindsTest {
                 .get(1)
                 .route(
                         new IncomingRequest(
-                                "POST",
+                                headers.get("Method", "POST"),
                                 host,
                                 path,
                                 null,

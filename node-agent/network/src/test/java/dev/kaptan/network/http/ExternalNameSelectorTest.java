@@ -63,4 +63,19 @@ class ExternalNameSelectorTest {
         assertThat(choose(true, backend)).isEqualTo(expected);
         assertThat(choose(false, backend)).startsWith("Pod of a/external");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "auth.example, auth.example 80 HTTP",
+        "203.0.113.9, 203.0.113.9 80 HTTP",
+        "127.0.0.1, none",
+        "169.254.169.254, none"
+    })
+    void anExternalServerIsNeverThisHostOrItsLink(String host, String expected) {
+        services.put(EXTERNAL, service("{type: ExternalName, externalName: %s}".formatted(host)));
+
+        assertThat(choose(true, new ServiceBackend(EXTERNAL, null, 80))).isEqualTo(expected);
+        assertThat(choose(true, ServiceBackend.external(host, 80))).isEqualTo(expected);
+        assertThat(choose(false, ServiceBackend.external(host, 80))).isEqualTo("none");
+    }
 }

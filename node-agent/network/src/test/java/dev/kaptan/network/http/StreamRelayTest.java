@@ -114,6 +114,27 @@ class StreamRelayTest {
     }
 
     @Test
+    void anHttpsPortRelaysSomeServerNamesAndTerminatesTheOthers() throws Exception {
+        var certificate =
+                TestCertificates.always(TestCertificates.create("b", "EC", "dns:b.example"));
+        port =
+                server.open(
+                        _ -> new RoutingDecision.NoContent(),
+                        certificate,
+                        () -> (name, _) -> name.equals("a.example") ? BACKEND : null);
+        var relayed = records(hello("a.example"), 16_000);
+
+        assertThat(exchange(relayed)).isEqualTo(relayed);
+        try (var client = new Socket(LOOPBACK, port)) {
+            client.getOutputStream().write(records(hello("b.example"), 16_000));
+            assertThat(client.getInputStream().readNBytes(6)[5])
+                    .as("the type of a ServerHello")
+                    .isEqualTo((byte) 2);
+        }
+        assertThat(podConnections).hasValue(1);
+    }
+
+    @Test
     void aDamagedHelloOnlyClosesItsConnection() throws Exception {
         var records = records(hello("a.example"), 16_000);
         int failures = 0;

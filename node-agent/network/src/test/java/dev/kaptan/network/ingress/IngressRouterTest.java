@@ -220,6 +220,7 @@ class IngressRouterTest {
         return IngressRouter.of(
                         IngressHostOwnership.of(ingresses),
                         key -> new Secret(),
+                        TrafficState.of(_ -> true),
                         (ingress, reason, message) -> {},
                         ObjectIsolation.logging("test"))
                 .route(request, name -> false);

@@ -269,7 +269,16 @@ class NginxAnnotationsTest {
         "rewrite-target=/$unknown, BadAnnotation",
         "rewrite-target=/a b, BadAnnotation",
         "backend-protocol=FCGI, BadAnnotation",
-        "auth-url=http://auth, UnsupportedAnnotation",
+        "auth-url=auth, BadAnnotation",
+        "auth-url=http://$arg_a/, BadAnnotation",
+        "auth-url=http://$host:8080/, BadAnnotation",
+        "auth-url=http://a.other.svc/, BadAnnotation",
+        "auth-url=http://a.default.svc/&auth-snippet=return 200;, BadAnnotation",
+        "auth-url=http://a.default.svc/&auth-response-headers=A B, BadAnnotation",
+        "auth-url=http://a.default.svc/&auth-proxy-set-headers=a, UnsupportedAnnotation",
+        "auth-signin=http://a/, UnsupportedAnnotation",
+        "limit-rps=many, BadAnnotation",
+        "permanent-redirect=elsewhere, BadAnnotation",
         "proxy-ssl-verify=on, UnsupportedAnnotation",
         "modsecurity-snippet=SecRuleEngine On, UnsupportedAnnotation",
         "configuration-snippet=add_header A b; deny all;, UnsupportedAnnotation",
@@ -299,7 +308,7 @@ class NginxAnnotationsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "enable-cors=true, UnsupportedAnnotation",
+        "limit-rate=1, UnsupportedAnnotation",
         "no-such-thing=1, UnsupportedAnnotation",
         "auth-tls-verify-client=off, UnsupportedAnnotation",
         "'configuration-snippet=# deny\nmore_set_headers \"A: b; deny\";\n', UnsupportedAnnotation",
@@ -318,7 +327,7 @@ class NginxAnnotationsTest {
         add("canary", "canary=true", "/");
         add("main", "", "/");
         assertThat(result("/")).isEqualTo("main");
-        assertThat(events).containsExactly("canary UnsupportedAnnotation");
+        assertThat(events).isEmpty();
     }
 
     @ParameterizedTest
@@ -405,6 +414,7 @@ class NginxAnnotationsTest {
         return IngressRouter.of(
                 IngressHostOwnership.of(ingresses),
                 this::secret,
+                TrafficState.of(_ -> true),
                 (ingress, reason, message) ->
                         events.add(ingress.getMetadata().getName() + " " + reason),
                 ObjectIsolation.logging("test"));
@@ -440,6 +450,7 @@ class NginxAnnotationsTest {
             case RoutingDecision.Redirect redirect -> redirect.status() + " " + redirect.location();
             case RoutingDecision.Reject reject -> Integer.toString(reject.status());
             case RoutingDecision.Deferred deferred -> describe(deferred.decision().get());
+            default -> decision.toString();
         };
     }
 }

@@ -140,6 +140,7 @@ class RequestHeaderRulesTest {
                 IngressRouter.of(
                                 IngressHostOwnership.of(ingresses),
                                 _ -> secret.get(),
+                                TrafficState.of(_ -> true),
                                 (_, _, _) -> {},
                                 ObjectIsolation.logging("test"))
                         .route(request, _ -> false);
