@@ -115,17 +115,24 @@ sealed interface ListMergeStrategy {
             var merged = new ArrayList<JsonNode>();
             before.forEach(element -> merged.add(element.deepCopy()));
             boolean replaced = false;
-            for (JsonNode change : changes) {
-                replaced |= applyDirective(merged, change);
+            if (before.isArray()) {
+                for (JsonNode change : changes) {
+                    replaced |= applyDirective(merged, change);
+                }
             }
-            if (replaced) {
-                merged.clear();
-            }
-            merge(merged, plain);
             var order = new MergedListSorter(element -> element.path(key));
             List<JsonNode> old = keys(before.valueStream().toList());
-            List<JsonNode> sorted =
-                    replaced ? merged : order.sort(List.copyOf(merged), keys(plain), old);
+            List<JsonNode> sorted;
+            if (replaced || !before.isArray()) {
+                // With nothing to merge into, elements that share a key all stay: the two
+                // InternalIPs of
+                // a Node, or one port number for TCP and UDP.
+                sorted = plain.stream().map(StrategicMergePatch::cleaned).toList();
+                sorted = replaced ? order.sort(sorted, keys(plain), old) : sorted;
+            } else {
+                merge(merged, plain);
+                sorted = order.sort(merged, keys(plain), old);
+            }
             return array(desired.isEmpty() ? sorted : order.sort(sorted, desired, old));
         }
 

@@ -158,7 +158,7 @@ public final class StrategicMergePatch {
         return clean;
     }
 
-    private static JsonNode cleaned(JsonNode value) {
+    static JsonNode cleaned(JsonNode value) {
         if (value instanceof ObjectNode object) {
             return withoutDirectives(object);
         }

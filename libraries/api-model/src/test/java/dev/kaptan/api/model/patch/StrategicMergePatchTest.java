@@ -148,7 +148,8 @@ class StrategicMergePatchTest {
 
     @Test
     void rejectsElementsWithoutTheirMergeKey() {
-        assertThatThrownBy(() -> merge(POD_SPEC, "{}", "containers: [{image: x}]"))
+        assertThatThrownBy(() ->
+                        merge(POD_SPEC, "containers: [{name: a}]", "containers: [{image: x}]"))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("does not contain declared merge key: name");
     }
@@ -199,5 +200,27 @@ class StrategicMergePatchTest {
 
     private static void assertMerge(Schema schema, String document, String patch, String expected) {
         assertThat(merge(schema, document, patch)).isEqualTo(SampleObjects.tree(expected));
+    }
+
+    @Test
+    void keepsElementsWithTheSameKeyInANewOrReplacedList() {
+        var status = OpenApiDefinitions.schema("io.k8s.api.core.v1.NodeStatus");
+        var both = "{type: InternalIP, address: 10.0.0.1}, {type: InternalIP, address: 'fd00::1'}";
+        assertMerge(
+                status,
+                "phase: Running",
+                "addresses: [" + both + "]",
+                "{phase: Running, addresses: [" + both + "]}");
+        assertMerge(
+                status,
+                "addresses: [{type: Hostname, address: a}]",
+                "addresses: [" + both + ", {$patch: replace}]",
+                "addresses: [" + both + "]");
+        var dns = "{name: dns, ports: [{containerPort: 53}, {containerPort: 53, protocol: UDP}]}";
+        assertMerge(
+                POD_SPEC,
+                "containers: [{name: a}]",
+                "containers: [" + dns + "]",
+                "containers: [" + dns + ", {name: a}]");
     }
 }
