@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.EndpointSubset;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,12 +71,18 @@ final class EndpointsPlanner {
     }
 
     private static boolean isPublishable(Service service, Pod pod) {
-        return ServiceEndpointRules.endpointIp(pod) != null
+        return ip(service, pod) != null
                 && (service.getSpec().getPorts().isEmpty()
                         || !TargetPortResolver.resolve(pod, service).isEmpty())
                 && !PodStatusQueries.isFinished(pod)
                 && (!OwnerReferences.isTerminating(pod)
                         || ServiceEndpointRules.publishesNotReady(service));
+    }
+
+    /** An Endpoints object has only the Service's primary family. */
+    private static @Nullable String ip(Service service, Pod pod) {
+        return ServiceEndpointRules.endpointIp(
+                pod, ServiceEndpointRules.families(service).getFirst());
     }
 
     private static boolean isReady(Service service, Pod pod) {
@@ -92,7 +100,7 @@ final class EndpointsPlanner {
 
     private static EndpointAddress address(Service service, Pod pod) {
         return new EndpointAddressBuilder()
-                .withIp(Objects.requireNonNull(ServiceEndpointRules.endpointIp(pod)))
+                .withIp(Objects.requireNonNull(ip(service, pod)))
                 .withHostname(ServiceEndpointRules.hostname(pod, service))
                 .withNodeName(pod.getSpec().getNodeName())
                 .withNewTargetRef()

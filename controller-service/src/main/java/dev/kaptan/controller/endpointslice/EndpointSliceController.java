@@ -12,6 +12,7 @@ import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.ServicePodEventHandler;
 import dev.kaptan.controller.services.TriggerTimeTracker;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -90,7 +91,7 @@ public final class EndpointSliceController implements ControlLoop {
                         selected,
                         this::node,
                         existing,
-                        zoneHints(service, selected, existing))) {
+                        family -> zoneHints(service, family, selected, existing))) {
             // A new slice would block the foreground deletion of its Service again.
             if (!(step instanceof EndpointSliceStep.Create
                     && OwnerReferences.isTerminating(service))) {
@@ -113,7 +114,8 @@ public final class EndpointSliceController implements ControlLoop {
         var name = pod.getSpec().getNodeName();
         return name != null
                 && node(name) == null
-                && PodEndpointConverter.isPublishable(pod)
+                && ServiceEndpointRules.families(service).stream()
+                        .anyMatch(family -> PodEndpointConverter.isPublishable(pod, family))
                 && !ServiceEndpointRules.publishesNotReady(service);
     }
 
@@ -150,25 +152,26 @@ public final class EndpointSliceController implements ControlLoop {
      * Returns the hints that the Service's topology mode asks for, and reports if there are none.
      */
     private Map<String, String> zoneHints(
-            Service service, List<Pod> selected, List<EndpointSlice> existing) {
+            Service service, IpFamily family, List<Pod> selected, List<EndpointSlice> existing) {
         if (!TopologyAwareHints.isRequestedBy(service)) {
             return Map.of();
         }
-        var endpoints = EndpointSlicePlanner.endpoints(service, selected, this::node);
+        var endpoints = EndpointSlicePlanner.endpoints(service, family, selected, this::node);
         return switch (TopologyAwareHints.assign(endpoints, nodes.store().list())) {
             case TopologyAwareHints.Outcome.Disabled(String reason) -> {
                 events.warning(
-                        service, "TopologyAwareHintsDisabled", reason + ", addressType: IPv4");
+                        service, "TopologyAwareHintsDisabled", reason + ", addressType: " + family);
                 yield Map.of();
             }
             case TopologyAwareHints.Outcome.Enabled(Map<String, String> zones) -> {
                 if (existing.stream()
+                        .filter(slice -> EndpointSlicePlanner.hasFamily(slice, family))
                         .flatMap(slice -> slice.getEndpoints().stream())
                         .allMatch(each -> each.getHints() == null)) {
                     events.normal(
                             service,
                             "TopologyAwareHintsEnabled",
-                            "Topology Aware Hints has been enabled, addressType: IPv4");
+                            "Topology Aware Hints has been enabled, addressType: " + family);
                 }
                 yield zones;
             }

@@ -3,6 +3,7 @@ package dev.kaptan.controller.endpointslice;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.TargetPortResolver;
+import dev.kaptan.helpers.net.IpFamily;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
@@ -21,9 +22,11 @@ final class EndpointSliceFactory {
     static final String MANAGER = "endpointslice-controller.k8s.io";
 
     private final Service service;
+    private final IpFamily family;
     private final Map<String, String> labels;
 
-    EndpointSliceFactory(Service service) {
+    EndpointSliceFactory(Service service, IpFamily family) {
+        this.family = family;
         this.service = service;
         labels = labels(service);
     }
@@ -49,7 +52,7 @@ final class EndpointSliceFactory {
                 .withLabels(labels)
                 .withOwnerReferences(OwnerReferences.controllerReference(service))
                 .endMetadata()
-                .withAddressType("IPv4")
+                .withAddressType(family.toString())
                 .withPorts(ports.stream().map(EndpointSliceFactory::port).toList())
                 .withEndpoints(endpoints)
                 .build();

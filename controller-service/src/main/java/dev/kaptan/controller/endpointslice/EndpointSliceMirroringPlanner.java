@@ -1,6 +1,8 @@
 package dev.kaptan.controller.endpointslice;
 
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
 
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointSubset;
@@ -118,12 +120,12 @@ final class EndpointSliceMirroringPlanner {
     }
 
     private static String type(EndpointAddress address) {
-        return address.getIp().contains(":") ? "IPv6" : "IPv4";
+        return IpFamily.of(address.getIp()).toString();
     }
 
     private static Endpoint endpoint(EndpointAddress address, boolean ready) {
         return new EndpointBuilder()
-                .withAddresses(address.getIp())
+                .withAddresses(IpAddress.canonical(address.getIp()))
                 .withHostname(address.getHostname())
                 .withNodeName(address.getNodeName())
                 .withTargetRef(address.getTargetRef())

@@ -1,6 +1,8 @@
 package dev.kaptan.controller.endpointslice;
 
+import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.TargetPortResolver;
+import dev.kaptan.helpers.net.IpFamily;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -37,8 +39,8 @@ final class EndpointSlicePlanner {
     private final List<EndpointSlice> updated = new ArrayList<>();
     private final Deque<EndpointSlice> deleted = new ArrayDeque<>();
 
-    private EndpointSlicePlanner(Service service) {
-        template = new EndpointSliceFactory(service);
+    private EndpointSlicePlanner(Service service, IpFamily family) {
+        template = new EndpointSliceFactory(service, family);
     }
 
     /**
@@ -52,7 +54,7 @@ final class EndpointSlicePlanner {
             List<Pod> pods,
             Function<String, @Nullable Node> nodes,
             List<EndpointSlice> existing) {
-        return plan(service, pods, nodes, existing, Map.of());
+        return plan(service, pods, nodes, existing, family -> Map.of());
     }
 
     /**
@@ -63,14 +65,26 @@ final class EndpointSlicePlanner {
             List<Pod> pods,
             Function<String, @Nullable Node> nodes,
             List<EndpointSlice> existing,
-            Map<String, String> zoneHints) {
-        var groups = grouped(service, pods, nodes);
-        for (var group : groups.values()) {
-            zoneHints.forEach((uid, zone) -> hint(group.get(uid), zone));
+            Function<IpFamily, Map<String, String>> zoneHints) {
+        var steps = new ArrayList<EndpointSliceStep>();
+        var left = new ArrayList<>(existing);
+        for (var family : ServiceEndpointRules.families(service)) {
+            var groups = grouped(service, family, pods, nodes);
+            var hints = zoneHints.apply(family);
+            for (var group : groups.values()) {
+                hints.forEach((uid, zone) -> hint(group.get(uid), zone));
+            }
+            var planner = new EndpointSlicePlanner(service, family);
+            planner.run(groups, left.stream().filter(slice -> hasFamily(slice, family)).toList());
+            left.removeIf(slice -> hasFamily(slice, family));
+            steps.addAll(planner.steps());
         }
-        var planner = new EndpointSlicePlanner(service);
-        planner.run(groups, existing);
-        return planner.steps();
+        left.forEach(slice -> steps.add(new EndpointSliceStep.Delete(slice)));
+        return steps;
+    }
+
+    static boolean hasFamily(EndpointSlice slice, IpFamily family) {
+        return family.toString().equals(slice.getAddressType());
     }
 
     private static void hint(@Nullable Endpoint endpoint, String zone) {
@@ -79,10 +93,13 @@ final class EndpointSlicePlanner {
         }
     }
 
-    /** Returns the endpoints of all slices that the Service should have. */
+    /** Returns the endpoints of all slices of a family that the Service should have. */
     static List<Endpoint> endpoints(
-            Service service, List<Pod> pods, Function<String, @Nullable Node> nodes) {
-        return grouped(service, pods, nodes).values().stream()
+            Service service,
+            IpFamily family,
+            List<Pod> pods,
+            Function<String, @Nullable Node> nodes) {
+        return grouped(service, family, pods, nodes).values().stream()
                 .flatMap(group -> group.values().stream())
                 .toList();
     }
@@ -92,11 +109,14 @@ final class EndpointSlicePlanner {
      * ports.
      */
     private static Map<List<TargetPortResolver.ResolvedPort>, Map<String, Endpoint>> grouped(
-            Service service, List<Pod> pods, Function<String, @Nullable Node> nodes) {
+            Service service,
+            IpFamily family,
+            List<Pod> pods,
+            Function<String, @Nullable Node> nodes) {
         Map<List<TargetPortResolver.ResolvedPort>, Map<String, Endpoint>> groups =
                 new LinkedHashMap<>();
         for (var pod : pods) {
-            if (PodEndpointConverter.isPublishable(pod)) {
+            if (PodEndpointConverter.isPublishable(pod, family)) {
                 var nodeName = pod.getSpec().getNodeName();
                 var node = nodeName == null ? null : nodes.apply(nodeName);
                 groups.computeIfAbsent(
@@ -104,7 +124,7 @@ final class EndpointSlicePlanner {
                                 ports -> new LinkedHashMap<>())
                         .put(
                                 pod.getMetadata().getUid(),
-                                PodEndpointConverter.of(pod, service, node));
+                                PodEndpointConverter.of(pod, family, service, node));
             }
         }
         return groups;

@@ -3,6 +3,7 @@ package dev.kaptan.controller.endpointslice;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.services.ServiceEndpointRules;
+import dev.kaptan.helpers.net.IpFamily;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,17 +30,18 @@ final class PodEndpointConverter {
      * Returns whether to publish the Pod; terminating Pods are published, because they may be
      * draining connections.
      */
-    static boolean isPublishable(Pod pod) {
-        return ServiceEndpointRules.endpointIp(pod) != null && !PodStatusQueries.isFinished(pod);
+    static boolean isPublishable(Pod pod, IpFamily family) {
+        return ServiceEndpointRules.endpointIp(pod, family) != null
+                && !PodStatusQueries.isFinished(pod);
     }
 
-    static Endpoint of(Pod pod, Service service, @Nullable Node node) {
+    static Endpoint of(Pod pod, IpFamily family, Service service, @Nullable Node node) {
         boolean serving = PodStatusQueries.isReady(pod);
         boolean terminating = OwnerReferences.isTerminating(pod);
         boolean ready =
                 ServiceEndpointRules.publishesNotReady(service) || (serving && !terminating);
         return new EndpointBuilder()
-                .withAddresses(ServiceEndpointRules.endpointIp(pod))
+                .withAddresses(ServiceEndpointRules.endpointIp(pod, family))
                 .withNewConditions()
                 .withReady(ready)
                 .withServing(serving)

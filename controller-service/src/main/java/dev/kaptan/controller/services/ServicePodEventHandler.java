@@ -28,7 +28,7 @@ public final class ServicePodEventHandler implements InformerEventHandler<Pod> {
 
     @Override
     public void added(Pod pod) {
-        if (ServiceEndpointRules.endpointIp(pod) != null) {
+        if (!ServiceEndpointRules.podIps(pod).isEmpty()) {
             enqueueServices(pod);
         }
     }
@@ -50,7 +50,7 @@ public final class ServicePodEventHandler implements InformerEventHandler<Pod> {
     private static List<@Nullable Object> endpointFields(Pod pod) {
         return Arrays.<@Nullable Object>asList(
                 pod.getMetadata().getLabels(),
-                ServiceEndpointRules.endpointIp(pod),
+                ServiceEndpointRules.podIps(pod),
                 pod.getSpec().getNodeName(),
                 PodStatusQueries.isReady(pod),
                 PodStatusQueries.isFinished(pod),

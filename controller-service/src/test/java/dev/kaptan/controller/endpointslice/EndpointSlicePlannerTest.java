@@ -9,6 +9,7 @@ import dev.kaptan.controller.pods.PodFixtures;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 class EndpointSlicePlannerTest {
     private final Service service =
@@ -50,6 +52,48 @@ class EndpointSlicePlannerTest {
 
     private List<EndpointSliceStep> plan(List<Pod> pods, List<EndpointSlice> existing) {
         return EndpointSlicePlanner.plan(service, pods, name -> null, existing);
+    }
+
+    private static Pod pod(String name, String... ips) {
+        var pod = pod(name, 8080);
+        pod.getStatus().setPodIP(ips[0]);
+        pod.getStatus().setPodIPs(Stream.of(ips).map(PodIP::new).toList());
+        return pod;
+    }
+
+    private static String describe(EndpointSliceStep step) {
+        return step.getClass().getSimpleName()
+                + " "
+                + step.slice().getAddressType()
+                + " "
+                + step.slice().getEndpoints().stream()
+                        .flatMap(each -> each.getAddresses().stream())
+                        .toList();
+    }
+
+    @Test
+    void eachFamilyHasASliceWithTheUsableAddressesOfThatFamily() {
+        var pods =
+                List.of(
+                        pod("a", "FD00::000A", "10.244.0.1"),
+                        pod("b", "fd00::b"),
+                        pod("c", "169.254.0.1", "::1"));
+        assertThat(plan(pods, List.of()))
+                .map(EndpointSlicePlannerTest::describe)
+                .containsExactly("Create IPv4 [10.244.0.1]");
+
+        service.getSpec().setIpFamilies(List.of("IPv4", "IPv6"));
+        var steps = plan(pods, List.of());
+        assertThat(steps)
+                .map(EndpointSlicePlannerTest::describe)
+                .containsExactly("Create IPv4 [10.244.0.1]", "Create IPv6 [fd00::a, fd00::b]");
+
+        var slices = steps.stream().map(EndpointSliceStep::slice).toList();
+        assertThat(plan(pods, slices)).isEmpty();
+        service.getSpec().setIpFamilies(List.of("IPv4"));
+        assertThat(plan(pods, slices))
+                .map(EndpointSlicePlannerTest::describe)
+                .containsExactly("Delete IPv6 [fd00::a, fd00::b]");
     }
 
     @Test

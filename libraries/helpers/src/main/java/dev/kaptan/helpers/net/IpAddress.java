@@ -4,6 +4,7 @@ import dev.kaptan.helpers.GoStrings;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -44,6 +45,11 @@ public final class IpAddress {
         } catch (IllegalArgumentException invalid) {
             return null;
         }
+    }
+
+    /** Returns an IPv6 address in the form of RFC 5952, and any other text unchanged. */
+    public static String canonical(String text) {
+        return isIpv6(text) ? parse(text).toString() : text;
     }
 
     public static boolean isValid(String text) {
@@ -141,6 +147,16 @@ public final class IpAddress {
 
     private static IllegalArgumentException parseError(String text, String detail) {
         return new IllegalArgumentException("ParseAddr(" + GoStrings.quote(text) + "): " + detail);
+    }
+
+    public IpFamily family() {
+        return bytes.length == 4 ? IpFamily.IPV4 : IpFamily.IPV6;
+    }
+
+    /** Returns the address that is {@code distance} higher, wrapping around after the last one. */
+    public IpAddress plus(BigInteger distance) {
+        byte[] sum = new BigInteger(1, bytes).add(distance).setBit(bits()).toByteArray();
+        return new IpAddress(Arrays.copyOfRange(sum, sum.length - bytes.length, sum.length));
     }
 
     public int bits() {

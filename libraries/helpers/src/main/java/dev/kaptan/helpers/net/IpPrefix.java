@@ -4,6 +4,10 @@ import dev.kaptan.helpers.GoStrings;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+
 /** An IP address with a prefix length, such as {@code 10.0.0.5/8}. */
 public record IpPrefix(IpAddress address, int prefix) {
 
@@ -53,6 +57,28 @@ public record IpPrefix(IpAddress address, int prefix) {
         return parseOrNull(text.replaceAll(zeros, "$1"));
     }
 
+    /**
+     * Parses the ranges of a cluster as upstream's flags give them, and clears their host bits.
+     *
+     * @param text one CIDR, or one of each family with a comma between them
+     * @throws IllegalArgumentException if the text is anything else
+     */
+    public static List<IpPrefix> parseOnePerFamily(String text) {
+        var ranges = new ArrayList<IpPrefix>();
+        for (String each : text.split(",", -1)) {
+            var range = parseLenient(each.strip());
+            if (range == null
+                    || range.address.isIpv4Mapped()
+                    || ranges.stream().anyMatch(other -> other.family() == range.family())) {
+                throw new IllegalArgumentException(
+                        "'%s' is not a CIDR such as 10.244.0.0/16, or one of each IP family"
+                                .formatted(text));
+            }
+            ranges.add(range.masked());
+        }
+        return List.copyOf(ranges);
+    }
+
     private static IllegalArgumentException parseError(String text, String detail) {
         return new IllegalArgumentException(
                 "netip.ParsePrefix(" + GoStrings.quote(text) + "): " + detail);
@@ -68,6 +94,25 @@ public record IpPrefix(IpAddress address, int prefix) {
 
     public boolean strictlyContains(IpPrefix other) {
         return other.prefix > prefix && contains(other.address);
+    }
+
+    public boolean overlaps(IpPrefix other) {
+        return contains(other) || other.contains(this);
+    }
+
+    public IpFamily family() {
+        return address.family();
+    }
+
+    /** Returns the address at an offset from the start of this range. */
+    public IpAddress at(long offset) {
+        return address.masked(prefix).plus(BigInteger.valueOf(offset));
+    }
+
+    /** Returns the zero-based {@code index}th of this range's subnets with a prefix length. */
+    public IpPrefix subnet(int length, long index) {
+        var offset = BigInteger.valueOf(index).shiftLeft(address.bits() - length);
+        return new IpPrefix(address.masked(prefix).plus(offset), length);
     }
 
     public IpPrefix masked() {
