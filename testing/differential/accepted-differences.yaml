@@ -67,10 +67,10 @@
   cases: ^generated TokenRequest/.*expirationSeconds=2147483647
   values: expirationTimestamp
 - area: Networking
-  difference: An update that changes the cluster IP or the IP families of a Service may be rejected for another field. A headless Service without a selector keeps both families.
-  reason: Kaptan has only IPv4, so the order of the dual-stack checks has no effect on any address.
-  cases: ^generated Service/\S+ (update|table) /spec/(clusterIP|ipFamil)
-  values: '^code: upstream 422 \[causes\.spec\.(ipFamil|clusterIPs).*, Kaptan (422|200)|^object\.spec\.ipFamilies'
+  difference: An update that mixes `None` with cluster IPs is rejected with other details.
+  reason: Upstream allocates a second address before it rejects the update, and accepts `None` at any index if the stored Service is headless.
+  cases: ^families .*None
+  values: '^causes\.spec\.(clusterIPs|ipFamil)'
 - area: Error messages
   difference: The 422 for a JSON patch or merge patch whose result cannot be decoded shows the patch instead of the patched object, and has another reason for a removed or changed `kind` or `apiVersion`.
   reason: A Go artifact. Upstream shows the object as its encoder wrote it, and names its own source files.

@@ -13,17 +13,23 @@ import dev.kaptan.exploration.gateway.Caller;
  */
 public final class KaptanControlPlane implements AutoCloseable {
     private final HttpListener listener = HttpListener.onLoopback();
-    private final TestCluster cluster =
-            new TestCluster(
-                    clock ->
-                            InMemoryServerSettings.of(clock, listener.port(), true)
-                                    .with(KubernetesRelease.V1_34),
-                    // Upstream has no counterpart of this controller.
-                    KaptanCluster.builder().disable("default-storageclass-controller"));
+    private final TestCluster cluster;
     private final ApiClient client = new ApiClient(url(), "");
 
     /** Starts the API server without controllers. */
     public KaptanControlPlane() {
+        this(UpstreamControlPlane.SERVICE_RANGES);
+    }
+
+    public KaptanControlPlane(String serviceRanges) {
+        cluster =
+                new TestCluster(
+                        clock ->
+                                InMemoryServerSettings.of(clock, listener.port(), true)
+                                        .with(KubernetesRelease.V1_34)
+                                        .withServiceCidr(serviceRanges),
+                        // Upstream has no counterpart of this controller.
+                        KaptanCluster.builder().disable("default-storageclass-controller"));
         var administrator = Caller.administrator("differential", Caller.Role.SETUP);
         listener.start(cluster.handler(administrator));
     }

@@ -25,6 +25,7 @@ public record Observation(SortedMap<String, String> leaves) {
             Pattern.compile("20(2[5-9]|[3-8]\\d)-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
 
     private static final Pattern CLUSTER_IP = Pattern.compile("10\\.96\\.\\d+\\.\\d+");
+    private static final Pattern CLUSTER_IPV6 = Pattern.compile("fd00:10:96::[0-9a-f]*");
 
     private static final Pattern TOKEN_VOLUME = Pattern.compile("kube-api-access-\\w{5}");
     private static final int FIRST_NODE_PORT = 30_000;
@@ -78,6 +79,10 @@ public record Observation(SortedMap<String, String> leaves) {
 
     private static String normalize(String text) {
         var normal = text.indexOf('-') < 0 ? text : withoutIds(text);
+        normal =
+                normal.contains("fd00:")
+                        ? CLUSTER_IPV6.matcher(normal).replaceAll("<ipv6>")
+                        : normal;
         return normal.contains("10.96.") ? CLUSTER_IP.matcher(normal).replaceAll("<ip>") : normal;
     }
 

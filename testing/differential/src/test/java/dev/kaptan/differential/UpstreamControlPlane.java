@@ -21,6 +21,10 @@ import java.util.stream.Stream;
  * them.
  */
 public final class UpstreamControlPlane implements AutoCloseable {
+    /** The Service ranges of both servers. The recordings are those of the default. */
+    public static final String SERVICE_RANGES =
+            System.getProperty("kaptan.service-ranges", "10.96.0.0/16");
+
     private static final String TOKEN = "administrator";
     private static final Path ETCD = installed("KAPTAN_ETCD_BIN", "etcd-3.5").resolve("etcd");
     private static final Path BINARIES =
@@ -58,9 +62,15 @@ public final class UpstreamControlPlane implements AutoCloseable {
      */
     public static UpstreamControlPlane start(Path directory)
             throws IOException, GeneralSecurityException {
+        return start(directory, SERVICE_RANGES);
+    }
+
+    /** Like {@link #start(Path)}, with a value for {@code --service-cluster-ip-range}. */
+    public static UpstreamControlPlane start(Path directory, String serviceRanges)
+            throws IOException, GeneralSecurityException {
         var upstream = new UpstreamControlPlane(directory);
         try {
-            upstream.startApiServer(upstream.startEtcd());
+            upstream.startApiServer(upstream.startEtcd(), serviceRanges);
             return upstream;
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             upstream.close();
@@ -81,7 +91,8 @@ public final class UpstreamControlPlane implements AutoCloseable {
         return url;
     }
 
-    private void startApiServer(String etcd) throws IOException, GeneralSecurityException {
+    private void startApiServer(String etcd, String serviceRanges)
+            throws IOException, GeneralSecurityException {
         Files.writeString(
                 directory.resolve("tokens.csv"), TOKEN + ",kubernetes-admin,,system:masters\n");
         launch(
@@ -90,6 +101,9 @@ public final class UpstreamControlPlane implements AutoCloseable {
                         directory,
                         port,
                         "--etcd-servers=" + etcd,
+                        "--service-cluster-ip-range=" + serviceRanges,
+                        "--advertise-address="
+                                + (serviceRanges.startsWith("fd") ? "::1" : "127.0.0.1"),
                         "--cert-dir=certs",
                         "--token-auth-file=tokens.csv"));
         awaitReady(client);

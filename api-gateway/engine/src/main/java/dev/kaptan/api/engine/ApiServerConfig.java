@@ -22,7 +22,8 @@ import java.util.random.RandomGenerator;
  *
  * @param storedValues encrypts objects before they are stored
  * @param random a thread-safe source for generated names and tokens
- * @param serviceCidr the Service IP range, for example {@code 10.96.0.0/16}
+ * @param serviceCidr the Service IP range, for example {@code 10.96.0.0/16}, or one of each IP
+ *     family with a comma between them
  * @param advertiseAddress the address at which Pods reach this server; the endpoint of the {@code
  *     kubernetes} Service
  * @param hostLocal whether only this host and its Pods can reach {@code advertiseAddress}. If so,

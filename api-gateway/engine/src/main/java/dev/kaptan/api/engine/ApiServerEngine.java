@@ -129,7 +129,7 @@ final class ApiServerEngine implements ApiServer {
     private final ServiceAccountTokenService tokens;
     private final TokenAuthenticator ownTokens;
     private final OidcDiscoveryHandler issuer;
-    private final ServiceIpRange range;
+
     private final ServiceAllocator services;
     private final ClusterBootstrap bootstrap;
     private @Nullable BootstrapTaskScheduler restorer;
@@ -168,8 +168,8 @@ final class ApiServerEngine implements ApiServer {
                                 tokens,
                                 withServerAudience(TokenAuthenticators.added(config.plugins()))));
         this.issuer = new OidcDiscoveryHandler(tokenKeys, keys.issuer());
-        this.range = ServiceIpRange.parse(config.serviceCidr());
-        this.services = services(config, resources, range);
+        var ranges = ServiceIpRange.parse(config.serviceCidr());
+        this.services = services(config, resources, ranges);
         var admission = admission();
         var pipeline =
                 new WritePipeline(
@@ -187,7 +187,7 @@ final class ApiServerEngine implements ApiServer {
                         resources,
                         pipeline,
                         config.store(),
-                        range,
+                        ranges,
                         config.advertiseAddress(),
                         config.advertisePort(),
                         config.hostLocal(),
@@ -259,12 +259,12 @@ final class ApiServerEngine implements ApiServer {
     }
 
     private static ServiceAllocator services(
-            ApiServerConfig config, ServedResources resources, ServiceIpRange range) {
+            ApiServerConfig config, ServedResources resources, List<ServiceIpRange> ranges) {
         var ports = config.nodePorts();
         return new ServiceAllocator(
                 config.store(),
                 resources,
-                range,
+                ranges,
                 new NodePortRange(ports.first(), ports.last()),
                 config.clock(),
                 config.random());

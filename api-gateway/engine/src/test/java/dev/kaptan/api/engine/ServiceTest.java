@@ -168,6 +168,15 @@ class ServiceTest {
     }
 
     @Test
+    void aSingleStackServiceHasOneClusterIp() {
+        assertThatThrownBy(() ->
+                        ip(
+                                "a",
+                                "\"clusterIP\":\"10.96.0.9\",\"clusterIPs\":[\"10.96.0.9\",\"fd00::9\"],"))
+                .hasMessageContaining("when multiple cluster IPs are specified");
+    }
+
+    @Test
     void rejectsServicesThatRequireIpv6() {
         assertThatThrownBy(() -> ip("a", "\"ipFamilyPolicy\":\"RequireDualStack\","))
                 .hasMessageEndingWith(

@@ -13,6 +13,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
@@ -45,7 +46,7 @@ public final class ClusterBootstrap {
 
     private final ServedResources resources;
     private final WritePipeline pipeline;
-    private final ServiceIpRange range;
+    private final List<ServiceIpRange> ranges;
     private final int port;
     private final Plugins plugins;
     private final LeaseEndpointReconciler servers;
@@ -55,7 +56,8 @@ public final class ClusterBootstrap {
     /**
      * Creates the bootstrap for one API server.
      *
-     * @param range the Service IP range, whose first address goes to the {@code kubernetes} Service
+     * @param ranges the Service IP ranges, whose first address goes to the {@code kubernetes}
+     *     Service
      * @param advertiseAddress the address at which this server is reachable
      * @param hostLocal whether only this host and its Pods reach that address
      * @param plugins the added plugins, whose controllers get a ClusterRole
@@ -64,7 +66,7 @@ public final class ClusterBootstrap {
             ServedResources resources,
             WritePipeline pipeline,
             KeyValueStore store,
-            ServiceIpRange range,
+            List<ServiceIpRange> ranges,
             String advertiseAddress,
             int advertisePort,
             boolean hostLocal,
@@ -72,11 +74,15 @@ public final class ClusterBootstrap {
             Clock clock) {
         this.resources = resources;
         this.pipeline = pipeline;
-        this.range = range;
+        this.ranges = ranges;
         this.port = advertisePort;
         this.plugins = plugins;
+        // The endpoint of the kubernetes Service has that Service's family.
+        boolean isIpv6Loopback =
+                ranges.getFirst().family() == IpFamily.IPV6 && advertiseAddress.startsWith("127.");
         this.servers =
-                new LeaseEndpointReconciler(store, advertiseAddress, advertisePort, hostLocal);
+                new LeaseEndpointReconciler(
+                        store, isIpv6Loopback ? "::1" : advertiseAddress, advertisePort, hostLocal);
         this.statusUpdater =
                 new FlowSchemaStatusUpdater(
                         resources.require(FLOWS, "v1", SCHEMAS),
@@ -105,7 +111,7 @@ public final class ClusterBootstrap {
     }
 
     private KubernetesService service() {
-        return new KubernetesService(range.at(0), servers.renew(), port);
+        return new KubernetesService(ranges.getFirst().at(0), servers.renew(), port);
     }
 
     /**
@@ -171,8 +177,8 @@ public final class ClusterBootstrap {
 
     /** Creates the default ServiceCIDR if it is missing, and marks it Ready. */
     private void serviceRange() {
-        ObjectNode desired = DefaultServiceCidr.object(range.toString());
-        ensure(NETWORKING, "v1", RANGES, desired);
+        ObjectNode desired = DefaultServiceCidr.object(ranges);
+        reconcile(NETWORKING, "v1", RANGES, desired, DefaultServiceCidr::withSecondFamily);
         WriteTarget status = target(NETWORKING, "v1", RANGES, desired).withSubresource("status");
         UnaryOperator<ObjectNode> change = old -> DefaultServiceCidr.ready(old.deepCopy());
         if (wouldChange(status, change)) {

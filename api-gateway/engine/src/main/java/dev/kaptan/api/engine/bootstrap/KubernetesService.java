@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.bootstrap;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.net.IpFamily;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,7 +23,7 @@ record KubernetesService(String clusterIp, List<String> addresses, int port) {
         ObjectNode spec = service.putObject("spec");
         spec.put("type", "ClusterIP").put("clusterIP", clusterIp).put("sessionAffinity", "None");
         spec.putArray("clusterIPs").add(clusterIp);
-        spec.putArray("ipFamilies").add("IPv4");
+        spec.putArray("ipFamilies").add(IpFamily.of(clusterIp).toString());
         spec.put("ipFamilyPolicy", "SingleStack");
         spec.putArray("ports")
                 .addObject()
@@ -46,7 +47,7 @@ record KubernetesService(String clusterIp, List<String> addresses, int port) {
     ObjectNode endpointSlice() {
         ObjectNode slice = object("discovery.k8s.io/v1", "EndpointSlice");
         label(slice, "kubernetes.io/service-name", NAME);
-        slice.put("addressType", addresses.getFirst().contains(":") ? "IPv6" : "IPv4");
+        slice.put("addressType", IpFamily.of(addresses.getFirst()).toString());
         var endpoints = slice.putArray("endpoints");
         for (var address : addresses) {
             ObjectNode endpoint = endpoints.addObject();

@@ -66,6 +66,21 @@ public record InMemoryServerSettings(
                 extensions);
     }
 
+    /** Returns these settings with another Service range, or one of each IP family. */
+    public InMemoryServerSettings withServiceCidr(String other) {
+        return new InMemoryServerSettings(
+                clock,
+                port,
+                rbac,
+                other,
+                admission,
+                serviceAccounts,
+                apis,
+                plugins,
+                auditor,
+                extensions);
+    }
+
     /** Returns these settings with other added plugins. */
     public InMemoryServerSettings with(Plugins other) {
         return new InMemoryServerSettings(

@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.UidGenerator;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.net.IpFamily;
 
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +115,7 @@ final class IpAddressAllocationStore implements AllocationStore {
                 .put("uid", UidGenerator.next(random))
                 .put("creationTimestamp", MetadataFields.format(clock.instant()))
                 .putObject("labels")
-                .put("ipaddress.kubernetes.io/ip-family", ip.contains(":") ? "IPv6" : "IPv4")
+                .put("ipaddress.kubernetes.io/ip-family", IpFamily.of(ip).toString())
                 .put(MANAGED_BY, ALLOCATOR);
         int slash = owner.indexOf('/');
         address.putObject("spec")

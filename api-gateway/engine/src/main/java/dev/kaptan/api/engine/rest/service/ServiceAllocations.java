@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.rest.service;
 
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +21,9 @@ record ServiceAllocations(Set<String> addresses, Set<String> nodePorts) {
             return NONE;
         }
         var addresses = new LinkedHashSet<String>();
-        addresses.add(Json.text(service, "spec", "clusterIP"));
-        Json.at(service, "spec", "clusterIPs").forEach(ip -> addresses.add(ip.asString("")));
+        addresses.add(IpAddress.canonical(Json.text(service, "spec", "clusterIP")));
+        Json.at(service, "spec", "clusterIPs")
+                .forEach(ip -> addresses.add(IpAddress.canonical(ip.asString(""))));
         addresses.remove("");
         addresses.remove("None");
         var ports = new LinkedHashSet<String>();

@@ -13,10 +13,12 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,6 +37,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     private final IpAddressAllocationStore addresses;
     private final AllocationStore nodePorts;
     private final ServiceRanges ranges;
+    private final IpFamilyDefaulter families;
     private final NodePortRange ports;
     private final RandomGenerator random;
     private final ServiceAllocationRepair repair;
@@ -49,12 +52,12 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     /**
      * Creates the allocator.
      *
-     * @param range the cluster's primary range; ServiceCIDRs may add others
+     * @param primary the cluster's primary ranges, one for each family; ServiceCIDRs may add others
      */
     public ServiceAllocator(
             KeyValueStore store,
             ServedResources resources,
-            ServiceIpRange range,
+            List<ServiceIpRange> primary,
             NodePortRange ports,
             Clock clock,
             RandomGenerator random) {
@@ -65,7 +68,10 @@ public final class ServiceAllocator implements IpAndPortAllocator {
                         resources.require(NETWORKING, "v1", "ipaddresses"), clock, random);
         this.nodePorts =
                 new KeyValueAllocationStore(store, "/registry/ranges/servicenodeports/", clock);
-        this.ranges = new ServiceRanges(range, resources.require(NETWORKING, "v1", "servicecidrs"));
+        this.families =
+                new IpFamilyDefaulter(primary.stream().map(ServiceIpRange::family).toList());
+        this.ranges =
+                new ServiceRanges(primary, resources.require(NETWORKING, "v1", "servicecidrs"));
         this.ports = ports;
         this.random = random;
         this.repair = new ServiceAllocationRepair(addresses, nodePorts, clock);
@@ -99,90 +105,73 @@ public final class ServiceAllocator implements IpAndPortAllocator {
                         request.dryRun());
         request.reserve(pendingAllocations);
         ObjectNode spec = Json.ensureObject(service, "spec");
-        IpFamilyValidator.require(spec, request);
-        allocateAddress(spec, pendingAllocations, request);
+        JsonNode before = old == null ? Json.object() : old.path("spec");
+        // An unchanged spec is not checked again, so that any stored Service can be finalized.
+        if (!Json.text(spec, "type").equals("ExternalName")
+                && (old == null || !spec.equals(before))) {
+            families.apply(request.name(), spec, before);
+            if (!Json.text(spec, "clusterIP").equals("None")
+                    && !Json.text(before, "clusterIP").equals("None")) {
+                allocateAddresses(spec, pendingAllocations, request);
+            }
+        }
         allocatePorts(spec, pendingAllocations, request);
         allocateHealthCheck(spec, pendingAllocations, request);
         pendingAllocations.desired = ServiceAllocations.of(service);
     }
 
-    private void allocateAddress(
-            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionAttributes request) {
-        String ip = Json.text(spec, "clusterIP");
-        if (Json.text(spec, "type").equals("ExternalName")) {
-            return;
-        }
-        if (ip.equals("None")) {
-            setIpFamilyDefaults(spec, ip, spec.path("selector").isEmpty());
-            return;
-        }
-        if (ip.isEmpty() && spec.has("clusterIPs")) {
-            return; // validation reports this
-        } else if (ip.isEmpty()) {
-            ip = freeAddress(pendingAllocations);
-        } else if (!IpAddress.isValid(ip)
-                || !spec.path("clusterIPs").path(0).asString(ip).equals(ip)) {
-            return; // validation reports this
-        } else if (pendingAllocations.old.addresses().isEmpty()) {
-            requireAddress(ip, pendingAllocations, request);
-        }
-        spec.put("clusterIP", ip);
-        setIpFamilyDefaults(spec, ip, false);
-    }
-
     /**
-     * Sets the IP family fields that clients rely on, including upstream's endpoints controller.
-     *
-     * @param any whether the endpoints are managed externally and may have addresses of any family
+     * Allocates an address for each family that had none. Validation rejects a change of the
+     * others.
      */
-    private static void setIpFamilyDefaults(ObjectNode spec, String ip, boolean any) {
-        if (spec.path("clusterIPs").isEmpty()) {
-            spec.putArray("clusterIPs").add(ip);
+    private void allocateAddresses(
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionAttributes request) {
+        List<String> wanted = Json.strings(spec.path("ipFamilies"));
+        ArrayNode ips = spec.withArrayProperty("clusterIPs");
+        for (int i = pendingAllocations.old.addresses().size(); i < wanted.size(); i++) {
+            if (i < ips.size()) {
+                requireAddress(ips, i, pendingAllocations, request);
+            } else {
+                ips.add(freeAddress(IpFamily.named(wanted.get(i)), pendingAllocations));
+            }
         }
-        if (!spec.has("ipFamilyPolicy")) {
-            spec.put("ipFamilyPolicy", any ? "RequireDualStack" : "SingleStack");
-        }
-        ArrayNode families = spec.withArrayProperty("ipFamilies");
-        if (families.isEmpty()) {
-            families.add("IPv4");
-        }
-        if (any
-                && families.size() == 1
-                && !Json.text(spec, "ipFamilyPolicy").equals("SingleStack")) {
-            families.add(families.get(0).asString().equals("IPv4") ? "IPv6" : "IPv4");
-        }
+        spec.set("clusterIP", ips.get(0));
     }
 
     private void requireAddress(
-            String ip, PendingAllocations pendingAllocations, AdmissionAttributes request) {
+            ArrayNode ips,
+            int index,
+            PendingAllocations pendingAllocations,
+            AdmissionAttributes request) {
+        String ip = ips.get(index).asString();
         String failure = "failed to allocate IP " + ip + ": ";
         if (!ranges.contains(ip)) {
+            String valid =
+                    ranges.ready(IpFamily.of(ip)).stream()
+                            .map(ServiceIpRange::toString)
+                            .collect(joining(", "));
             throw invalid(
                     request,
                     "spec.clusterIPs",
-                    "[\"%s\"]".formatted(ip),
+                    ips.toString(),
                     failure
                             + "the provided IP (%s) is not in the valid range. The range of valid IPs is %s"
-                                    .formatted(
-                                            ip,
-                                            ranges.ready().stream()
-                                                    .map(ServiceIpRange::toString)
-                                                    .collect(joining(", "))));
+                                    .formatted(ip, valid));
         }
-        if (!pendingAllocations.reserveAddress(ip)) {
+        if (!pendingAllocations.reserveAddress(IpAddress.canonical(ip))) {
             throw invalid(
                     request,
                     "spec.clusterIPs",
-                    "[\"%s\"]".formatted(ip),
+                    ips.toString(),
                     failure + "provided IP is already allocated");
         }
     }
 
-    private String freeAddress(PendingAllocations pendingAllocations) {
-        String ip = anyAddress(pendingAllocations);
+    private String freeAddress(IpFamily family, PendingAllocations pendingAllocations) {
+        String ip = anyAddress(family, pendingAllocations);
         if (ip == null) {
             addresses.catchUp();
-            ip = anyAddress(pendingAllocations);
+            ip = anyAddress(family, pendingAllocations);
         }
         if (ip == null) {
             throw ApiException.internalError(
@@ -191,9 +180,9 @@ public final class ServiceAllocator implements IpAndPortAllocator {
         return ip;
     }
 
-    /** Allocates an IP from any Service range. Returns null if all ranges appear full. */
-    private @Nullable String anyAddress(PendingAllocations pendingAllocations) {
-        for (ServiceIpRange range : ranges.ready()) {
+    /** Allocates an IP from any Service range of a family. Returns null if all appear full. */
+    private @Nullable String anyAddress(IpFamily family, PendingAllocations pendingAllocations) {
+        for (ServiceIpRange range : ranges.ready(family)) {
             String ip = freeAddress(range, pendingAllocations);
             if (ip != null) {
                 return ip;

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.net.IpFamily;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,28 +20,28 @@ final class ServiceRanges {
     /** The name of the ServiceCIDR for the primary range. */
     private static final String DEFAULT_CIDR_NAME = "kubernetes";
 
-    private final ServiceIpRange primary;
+    private final List<ServiceIpRange> primary;
     private final ServedResource cidrs;
 
-    ServiceRanges(ServiceIpRange primary, ServedResource cidrs) {
+    ServiceRanges(List<ServiceIpRange> primary, ServedResource cidrs) {
         this.primary = primary;
         this.cidrs = cidrs;
     }
 
-    /** Returns the ranges of the ready ServiceCIDRs, primary range first. */
-    List<ServiceIpRange> ready() {
-        var ranges = new ArrayList<ServiceIpRange>();
-        ranges.add(primary);
+    /** Returns a family's ranges in the ready ServiceCIDRs, primary range first. */
+    List<ServiceIpRange> ready(IpFamily family) {
+        var ranges = new ArrayList<>(primary);
         for (CachedObject cached : cidrs.cache().withOwnWrites().all(cidrs.prefix(""))) {
             ObjectNode cidr = cached.tree();
             boolean isOwn = MetadataFields.name(cidr).equals(DEFAULT_CIDR_NAME);
             if (isOwn && !isReady(cidr)) {
-                ranges.removeFirst();
+                ranges.subList(0, primary.size()).clear();
             } else if (!isOwn && isReady(cidr)) {
                 Json.at(cidr, "spec", "cidrs")
-                        .forEach(each -> ranges.addAll(ServiceIpRange.ofIpv4(each.asString(""))));
+                        .forEach(each -> ranges.addAll(ServiceIpRange.ifUsable(each.asString(""))));
             }
         }
+        ranges.removeIf(range -> range.family() != family);
         return ranges;
     }
 
@@ -49,7 +50,8 @@ final class ServiceRanges {
      * because the {@code kubernetes} Service has its first IP.
      */
     boolean contains(String ip) {
-        return primary.contains(ip) || ready().stream().anyMatch(range -> range.contains(ip));
+        return primary.stream().anyMatch(range -> range.contains(ip))
+                || ready(IpFamily.of(ip)).stream().anyMatch(range -> range.contains(ip));
     }
 
     /**

@@ -16,17 +16,24 @@ final class AllocatedFieldPreserver {
     /** Copies the allocated IPs and node ports from {@code old} if {@code spec} omits them. */
     static void carryOver(ObjectNode spec, ObjectNode old) {
         if (hasClusterIp(spec) && hasClusterIp(old)) {
-            List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")
-                    .forEach(field -> inherit(spec, old, field));
-            if (!spec.path("clusterIP").equals(old.path("clusterIP"))
-                    && spec.path("clusterIPs").equals(old.path("clusterIPs"))) {
-                spec.putArray("clusterIPs")
-                        .add(spec.get("clusterIP")); // for a client that knows only that field
-            }
+            List.of("clusterIP", "clusterIPs").forEach(field -> inherit(spec, old, field));
         }
+        followClusterIp(spec, old);
         if (hasNodePorts(spec) && hasNodePorts(old)) {
             inheritNodePorts(spec, old);
             inherit(spec, old, "healthCheckNodePort");
+        }
+    }
+
+    /** Keeps {@code clusterIPs} in step for a client that knows only {@code clusterIP}. */
+    private static void followClusterIp(ObjectNode spec, ObjectNode old) {
+        if (spec.path("clusterIP").equals(old.path("clusterIP"))) {
+            inherit(spec, old, "clusterIPs");
+        } else if (spec.path("clusterIPs").equals(old.path("clusterIPs"))) {
+            spec.remove("clusterIPs");
+            if (spec.has("clusterIP")) {
+                spec.putArray("clusterIPs").add(spec.get("clusterIP"));
+            }
         }
     }
 

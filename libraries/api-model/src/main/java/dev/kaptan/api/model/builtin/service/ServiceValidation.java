@@ -69,9 +69,10 @@ final class ServiceValidation {
     }
 
     static void validateUpdate(Field service, Field old, KubernetesRelease release) {
-        validate(service, release);
         Field spec = service.get("spec");
         Field before = old.get("spec");
+        ClusterIpValidation.validateUpdate(spec, before);
+        validate(service, release);
         if (spec.get("type").is("LoadBalancer") && before.get("type").is("LoadBalancer")) {
             Field balancerClass = spec.get("loadBalancerClass");
             balancerClass.invalidIf(
@@ -84,15 +85,5 @@ final class ServiceValidation {
                         && before.has("healthCheckNodePort")
                         && healthCheck.differsFrom(before.get("healthCheckNodePort")),
                 "field is immutable");
-        String address = spec.get("clusterIP").text();
-        if (!before.get("clusterIP").isEmpty()
-                && !spec.get("type").is("ExternalName")
-                && !before.get("clusterIP").is(address)) {
-            Field first = spec.get("clusterIPs").item(0);
-            if (!address.equals("None")) {
-                first.check(address, IpFields::address);
-            }
-            first.invalidValue("[\"" + address + "\"]", "may not change once set");
-        }
     }
 }

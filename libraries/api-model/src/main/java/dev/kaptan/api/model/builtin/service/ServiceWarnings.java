@@ -26,6 +26,7 @@ final class ServiceWarnings {
                                     ServiceTrafficValidation.TOPOLOGY_HINTS,
                                     ServiceTrafficValidation.TOPOLOGY_MODE));
         }
+        IpFields.addressWarnings(spec.get("clusterIPs").items().stream()).forEach(warnings::add);
         if (spec.get("clusterIP").is("None")) {
             Stream.of("loadBalancerIP", "externalIPs")
                     .map(spec::get)
