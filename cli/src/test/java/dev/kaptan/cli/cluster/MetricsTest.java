@@ -51,6 +51,21 @@ class MetricsTest {
             subjects: [{kind: ServiceAccount, name: scraper, namespace: default}]
             ---
             apiVersion: v1
+            kind: ServiceAccount
+            metadata: {name: collector, namespace: default}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: collector}
+            rules: [{apiGroups: [""], verbs: [get], resources: [nodes/proxy, nodes/log]}]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: collector}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: collector}
+            subjects: [{kind: ServiceAccount, name: collector, namespace: default}]
+            ---
+            apiVersion: v1
             kind: Pod
             metadata: {name: web, namespace: default}
             spec:
@@ -197,12 +212,20 @@ class MetricsTest {
     }
 
     @Test
-    void tokensCanReadNodeMetricsAndNothingElse() {
+    void tokensGetWhatTheirRolesAllow() {
         awaitStatusCode(403, "stranger", "/metrics");
         awaitStatusCode(200, "scraper", "/metrics/resource");
         awaitStatusCode(403, "scraper", "/stats/summary");
-        awaitStatusCode(401, "scraper", "/pods");
-        awaitStatusCode(401, "scraper", "/containerLogs/default/web/main");
+        awaitStatusCode(403, "scraper", "/pods");
+        awaitStatusCode(403, "scraper", "/logs/");
+        awaitStatusCode(403, "scraper", "/containerLogs/default/web/main");
+        awaitStatusCode(200, "collector", "/pods");
+        awaitStatusCode(200, "collector", "/runningpods/");
+        awaitStatusCode(200, "collector", "/containerLogs/default/web/main");
+        awaitStatusCode(200, "collector", "/logs/pods/");
+        awaitStatusCode(404, "collector", "/logs/syslog");
+        awaitStatusCode(403, "collector", "/metrics");
+        awaitStatusCode(403, "collector", "/exec/default/web/main?command=id&output=1");
     }
 
     /** A busy API server may respond with 503 at first. */

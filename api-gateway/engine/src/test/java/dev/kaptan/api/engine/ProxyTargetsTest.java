@@ -101,6 +101,16 @@ class ProxyTargetsTest {
         assertThat(proxy("/api/v1/nodes/n1:9100/proxy/").nodeName()).isNull();
     }
 
+    @Test
+    void theStandardPortMeansTheKubeletAlsoIfItHasAnother() {
+        cluster.merge(
+                "/api/v1/nodes/n1/status",
+                "{\"status\":{\"daemonEndpoints\":{\"kubeletEndpoint\":{\"Port\":10260}}}}");
+        var prefix = "/api/v1/nodes/n1:10250/proxy";
+        assertThat(proxy(prefix + "/pods"))
+                .isEqualTo(new Proxy(true, "192.0.2.7", 10260, "n1", prefix, "/pods"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"127.0.0.1", "169.254.169.254", "224.0.0.1", "0.0.0.0", "::1", "fe80::1"})

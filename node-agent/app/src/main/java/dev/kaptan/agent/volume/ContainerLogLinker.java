@@ -10,10 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -53,6 +58,50 @@ public record ContainerLogLinker(NodeLogDirectory logs, Function<String, @Nullab
         missing.forEach(this::create);
     }
 
+    /**
+     * Returns containers by both paths of their logs, relative to {@code /var/log} as Pods see it.
+     */
+    public NavigableMap<String, Container> byPath(List<Container> containers) {
+        var paths = new TreeMap<String, Container>();
+        for (var container : containers) {
+            if (!(container.state() instanceof ContainerState.Created)) {
+                paths.put("containers/" + linkOf(container).getFileName(), container);
+                paths.put(
+                        NodeLogDirectory.PODS
+                                + "/"
+                                + logs.pods().relativize(expectedLog(container)),
+                        container);
+            }
+        }
+        return paths;
+    }
+
+    /**
+     * Opens a container's log.
+     *
+     * @throws NoSuchFileException if it has none, or a Pod that mounts the directory has replaced
+     *     it with a link
+     */
+    public InputStream open(Container container) throws IOException {
+        var file = logFile.apply(container.id());
+        if (file == null
+                || (file.startsWith(logs.pods())
+                        && !file.toRealPath()
+                                .equals(
+                                        logs.pods()
+                                                .toRealPath()
+                                                .resolve(logs.pods().relativize(file))))) {
+            throw new NoSuchFileException(container.id());
+        }
+        return Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private Path expectedLog(Container container) {
+        return new LogFiles(logs.pods())
+                .directory(container.pod())
+                .resolve(LogFiles.path(container.name(), container.attempt()));
+    }
+
     private Path linkOf(Container container) {
         var pod = container.pod();
         var name =
@@ -63,10 +112,7 @@ public record ContainerLogLinker(NodeLogDirectory logs, Function<String, @Nullab
     }
 
     private void create(Path link, Container container) {
-        var expected =
-                new LogFiles(logs.pods())
-                        .directory(container.pod())
-                        .resolve(LogFiles.path(container.name(), container.attempt()));
+        var expected = expectedLog(container);
         try {
             var actual = logFile.apply(container.id());
             if (actual == null) {

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +53,20 @@ class ContainerLogsTest {
     private static Path write(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         return Files.writeString(file, "output");
+    }
+
+    @Test
+    void aLogIsServedAtBothPathsUnlessALinkHasReplacedIt() throws IOException {
+        var log = write(logs.pods().resolve("shop_web_u1/app/2.log"));
+        var linker = new ContainerLogLinker(logs, id -> log);
+        var web = container("web");
+        assertThat(linker.byPath(List.of(web)))
+                .containsOnlyKeys("containers/web_shop_app-abc.log", "pods/shop_web_u1/app/2.log");
+        assertThat(linker.open(web)).hasContent("output");
+
+        Files.createSymbolicLink(
+                log.getParent(), Files.move(log.getParent(), directory.resolve("elsewhere")));
+        assertThatThrownBy(() -> linker.open(web)).isInstanceOf(NoSuchFileException.class);
     }
 
     @Test

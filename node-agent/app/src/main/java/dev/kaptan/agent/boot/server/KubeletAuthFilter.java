@@ -14,33 +14,14 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /**
- * Accepts clients whose verified certificate has an allowed common name. The metrics and health
- * endpoints also accept bearer tokens with {@code get} permission on a Node subresource (KEP-2862).
+ * Accepts clients whose verified certificate has an allowed common name. Accepts a bearer token if
+ * the API server grants its user the {@link KubeletPermission} of the request.
  */
 final class KubeletAuthFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
-
-    /**
-     * The Node subresources that grant access to each path, in the order that upstream tries them.
-     */
-    private static final Map<String, List<String>> SUBRESOURCES =
-            Map.of(
-                    "/healthz",
-                    List.of("healthz", "proxy"),
-                    "/metrics",
-                    List.of("metrics"),
-                    "/metrics/cadvisor",
-                    List.of("metrics"),
-                    "/metrics/resource",
-                    List.of("metrics"),
-                    "/stats/summary",
-                    List.of("stats"));
 
     private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
 
@@ -59,13 +40,15 @@ final class KubeletAuthFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var client = commonName(request);
+        var permission = KubeletPermission.of(request.getMethod(), request.getRequestURI());
         if (isAllowed(client)) {
             chain.doFilter(request, response);
         } else if (client == null) {
-            int verdict = authorizeToken(request);
+            int verdict = authorizeToken(request, permission);
             switch (verdict) {
                 case HttpServletResponse.SC_OK -> chain.doFilter(request, response);
-                case HttpServletResponse.SC_FORBIDDEN -> respond(response, verdict, "Forbidden");
+                case HttpServletResponse.SC_FORBIDDEN ->
+                        respond(response, verdict, "Forbidden (" + permission + ")");
                 case HttpServletResponse.SC_UNAUTHORIZED ->
                         respond(response, verdict, "Unauthorized");
                 default -> respond(response, verdict, "the API server is not responding");
@@ -74,19 +57,13 @@ final class KubeletAuthFilter extends HttpFilter {
             respond(
                     response,
                     HttpServletResponse.SC_FORBIDDEN,
-                    "Forbidden (user=%s, verb=%s, resource=nodes, subresource(s)=[proxy])"
-                            .formatted(client, request.getMethod().toLowerCase(Locale.ROOT)));
+                    "Forbidden (user=%s, %s)".formatted(client, permission));
         }
     }
 
-    /** Authorizes a request with a bearer token. Tokens can only read metrics and health. */
-    private int authorizeToken(HttpServletRequest request) {
-        var subresources = SUBRESOURCES.get(request.getRequestURI());
-        if (subresources == null || !request.getMethod().equals("GET")) {
-            return HttpServletResponse.SC_UNAUTHORIZED;
-        }
-        for (var subresource : subresources) {
-            int verdict = authorizeToken(request, subresource);
+    private int authorizeToken(HttpServletRequest request, KubeletPermission permission) {
+        for (var subresource : permission.subresources()) {
+            int verdict = authorizeToken(request, permission.verb(), subresource);
             if (verdict != HttpServletResponse.SC_FORBIDDEN) {
                 return verdict;
             }
@@ -94,12 +71,12 @@ final class KubeletAuthFilter extends HttpFilter {
         return HttpServletResponse.SC_FORBIDDEN;
     }
 
-    private int authorizeToken(HttpServletRequest request, String subresource) {
+    private int authorizeToken(HttpServletRequest request, String verb, String subresource) {
         return tokens.authorize(
                 request,
                 user ->
                         user.withNewResourceAttributes()
-                                .withVerb("get")
+                                .withVerb(verb)
                                 .withVersion("v1")
                                 .withResource("nodes")
                                 .withSubresource(subresource)

@@ -1,6 +1,8 @@
 package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.lookup.PodOrContainerLookupException;
+import dev.kaptan.agent.volume.ContainerLogLinker;
+import dev.kaptan.agent.volume.NodeLogDirectory;
 import dev.kaptan.service.inprocess.InProcessEndpoint.Response;
 
 import jakarta.servlet.http.HttpServlet;
@@ -30,6 +32,7 @@ final class KubeletServlet extends HttpServlet {
                     "/exec/*",
                     "/attach/*",
                     "/portForward/*",
+                    "/logs/*",
                     "/pods/*",
                     "/runningpods/*",
                     "/stats/summary",
@@ -49,6 +52,7 @@ final class KubeletServlet extends HttpServlet {
 
     private final transient KubeletApiSources sources;
     private final transient LogEndpoint logs;
+    private final transient NodeLogsEndpoint nodeLogs;
     private final transient PodsEndpoint pods;
     private final transient SpdyEndpoint spdy;
     private final transient WebSocketEndpoint webSockets;
@@ -57,6 +61,12 @@ final class KubeletServlet extends HttpServlet {
         this.sources = sources;
         var targets = new ContainerResolver(sources.pods, sources.view, SYNC_TIMEOUT);
         logs = new LogEndpoint(targets, sources.runtime);
+        nodeLogs =
+                new NodeLogsEndpoint(
+                        sources.view,
+                        new ContainerLogLinker(
+                                NodeLogDirectory.of(sources.properties.dataDir()),
+                                sources.runtime::logFile));
         pods = new PodsEndpoint(sources.pods, sources.view);
         spdy = new SpdyEndpoint(targets, sources.runtime, sources.threads);
         webSockets = new WebSocketEndpoint(targets, sources.runtime, sources.threads);
@@ -87,6 +97,7 @@ final class KubeletServlet extends HttpServlet {
             case "containerLogs", "exec", "attach" ->
                     path.size() == 4 ? stream(path, request, response) : NOT_FOUND;
             case "portForward" -> path.size() == 3 ? stream(path, request, response) : NOT_FOUND;
+            case "logs" -> nodeLogs(path, request, response);
             case "volumes", "snapshots" -> provision(request);
             case "run", "cri", "checkpoint", "configz", "debug" ->
                     unsupported(request.getRequestURI());
@@ -119,6 +130,17 @@ final class KubeletServlet extends HttpServlet {
             }
         }
         return null;
+    }
+
+    private @Nullable Response nodeLogs(
+            List<String> path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        if (new QueryParameters(request.getQueryString()).first("query") != null) {
+            return unsupported("log queries");
+        }
+        return isRead(request)
+                ? nodeLogs.serve(String.join("/", path.subList(1, path.size())), response)
+                : NOT_ALLOWED;
     }
 
     private static boolean isRead(HttpServletRequest request) {

@@ -25,7 +25,7 @@ public record NodeAddress(String name, String host, int port, String nodeHost) {
      */
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
-    private static final int DEFAULT_KUBELET_PORT = 10250;
+    static final int DEFAULT_KUBELET_PORT = 10250;
 
     /** Upstream's default of {@code --kubelet-preferred-address-types}. */
     private static final List<String> PREFERRED =

@@ -71,7 +71,10 @@ public final class ProxySubresource {
     private Proxy node(RequestInfo info) {
         var requested = SchemeNamePort.parse(info.name(), "node");
         NodeAddress node = NodeAddress.of(resources, requested.name());
-        if (requested.port().isEmpty() || requested.portNumber() == node.port()) {
+        // Clients assume the standard port, which only one of the kubelets of a host can have.
+        if (requested.port().isEmpty()
+                || requested.portNumber() == node.port()
+                || requested.portNumber() == NodeAddress.DEFAULT_KUBELET_PORT) {
             return proxy(true, node.host(), node.port(), node.name(), info);
         }
         return proxy(
