@@ -24,11 +24,18 @@ import java.util.Map;
 /** Reconciles Services of type LoadBalancer, like the service controller of a cloud provider. */
 public final class LoadBalancerController implements ControlLoop {
 
+    /** Another controller that keeps clearing the address gets its way after so many rounds. */
+    private static final int MAX_ASSIGNMENTS = 3;
+
+    /** How often a Service has been given an address when it had none. */
+    private record Assignments(String uid, int count) {}
+
     private final ManagerContext context;
     private final LoadBalancerIpAllocator addresses;
     private final Informer<Service> services;
     private final Controller<ObjectKey> controller;
     private final Map<String, String> recentlyAssigned = new HashMap<>();
+    private final Map<ObjectKey, Assignments> assignments = new HashMap<>();
 
     /**
      * Creates the controller.
@@ -59,12 +66,19 @@ public final class LoadBalancerController implements ControlLoop {
     private ReconcileResult reconcile(ObjectKey key) {
         pruneAssignments();
         var service = services.store().get(key);
+        if (service == null || !LoadBalancerIpAllocator.needsAddress(service)) {
+            assignments.remove(key);
+        }
         if (service == null) {
             return ReconcileResult.done();
         }
         return switch (addresses.plan(service, services.store().list(), recentlyAssigned)) {
             case Allocation.NoChange nothing -> ReconcileResult.done();
             case Allocation.Assign(String address) -> assign(service, address);
+            case Allocation.Yield(String address) -> {
+                recentlyAssigned.remove(service.getMetadata().getUid());
+                yield yieldTo(service, "has assigned " + address);
+            }
             case Allocation.Release withdraw -> write(service, List.of());
             case Allocation.Reject(String reason) -> {
                 context.events()
@@ -98,10 +112,28 @@ public final class LoadBalancerController implements ControlLoop {
     }
 
     private ReconcileResult assign(Service service, String address) {
-        recentlyAssigned.put(service.getMetadata().getUid(), address);
+        var uid = service.getMetadata().getUid();
+        var known = assignments.get(ObjectKey.of(service));
+        boolean hasNone = addresses.assignedAddress(service) == null;
+        int count = hasNone && known != null && known.uid().equals(uid) ? known.count() : 0;
+        if (count >= MAX_ASSIGNMENTS) {
+            return yieldTo(service, "keeps removing the address");
+        }
+        recentlyAssigned.put(uid, address);
         var ingress = new LoadBalancerIngressBuilder().withIp(address).withIpMode("VIP").build();
         write(service, List.of(ingress));
+        assignments.put(ObjectKey.of(service), new Assignments(uid, count + 1));
         context.events().normal(service, "EnsuredLoadBalancer", "Ensured load balancer");
+        return ReconcileResult.done();
+    }
+
+    private ReconcileResult yieldTo(Service service, String action) {
+        context.events()
+                .warning(
+                        service,
+                        "OtherLoadBalancer",
+                        "Another controller %s, so the built-in load balancer leaves this Service to it. Turn the built-in one off with --disable servicelb"
+                                .formatted(action));
         return ReconcileResult.done();
     }
 

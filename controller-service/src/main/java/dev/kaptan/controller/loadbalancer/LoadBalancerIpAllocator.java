@@ -29,6 +29,9 @@ final class LoadBalancerIpAllocator {
 
         record Release() implements Allocation {}
 
+        /** Another controller has given the Service this IP or host name. */
+        record Yield(String address) implements Allocation {}
+
         /** No suitable IP is available; the reason is shown to the user. */
         record Reject(String reason) implements Allocation {}
     }
@@ -48,8 +51,16 @@ final class LoadBalancerIpAllocator {
     Allocation plan(
             Service service, Collection<Service> all, Map<String, String> recentlyAssigned) {
         var current = assignedAddress(service);
-        if (!isOurs(service)) {
+        if (service.getSpec().getLoadBalancerClass() != null) {
+            return new Allocation.NoChange(); // It selects another controller (KEP-1959).
+        }
+        if (!needsAddress(service)) {
             return current == null ? new Allocation.NoChange() : new Allocation.Release();
+        }
+        if (current == null && !ingress(service).isEmpty()) {
+            var other = ingress(service).getFirst();
+            return new Allocation.Yield(
+                    String.valueOf(other.getIp() == null ? other.getHostname() : other.getIp()));
         }
         var desired = service.getSpec().getLoadBalancerIP();
         if (current != null && (desired == null || desired.isEmpty() || desired.equals(current))) {
@@ -58,13 +69,8 @@ final class LoadBalancerIpAllocator {
         return choose(desired, addressesInUse(service, all, recentlyAssigned));
     }
 
-    /**
-     * Returns whether this controller manages the Service. A loadBalancerClass selects another
-     * controller (KEP-1959).
-     */
-    private static boolean isOurs(Service service) {
+    static boolean needsAddress(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
-                && service.getSpec().getLoadBalancerClass() == null
                 && service.getMetadata().getDeletionTimestamp() == null;
     }
 
@@ -104,16 +110,18 @@ final class LoadBalancerIpAllocator {
 
     /** Returns the Service's load balancer IP, or null if it has none in this allocator's range. */
     @Nullable String assignedAddress(Service service) {
-        var status = service.getStatus();
-        List<LoadBalancerIngress> ingress =
-                status == null || status.getLoadBalancer() == null
-                        ? List.of()
-                        : status.getLoadBalancer().getIngress();
-        return ingress.stream()
+        return ingress(service).stream()
                 .map(LoadBalancerIngress::getIp)
                 .filter(address -> address != null && contains(address))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private static List<LoadBalancerIngress> ingress(Service service) {
+        var status = service.getStatus();
+        return status == null || status.getLoadBalancer() == null
+                ? List.of()
+                : status.getLoadBalancer().getIngress();
     }
 
     private boolean contains(String address) {

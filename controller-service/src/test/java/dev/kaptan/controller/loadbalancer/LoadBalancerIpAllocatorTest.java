@@ -68,7 +68,7 @@ class LoadBalancerIpAllocatorTest {
 
     @Test
     void ignoresServicesOfOtherControllers() {
-        var foreign = service("a", "LoadBalancer", null);
+        var foreign = service("a", "LoadBalancer", "10.97.0.1");
         foreign.getSpec().setLoadBalancerClass("example.com/metal");
         assertThat(plan(foreign)).isEqualTo(new Allocation.NoChange());
     }
@@ -102,6 +102,7 @@ class LoadBalancerIpAllocatorTest {
                 var next =
                         switch (addresses.plan(service, all, Map.of())) {
                             case Allocation.NoChange nothing -> service;
+                            case Allocation.Yield other -> service;
                             case Allocation.Assign(String address) -> service(name, type, address);
                             case Allocation.Release withdraw -> service(name, type, null);
                             case Allocation.Reject refuse -> service(name, "ClusterIP", null);

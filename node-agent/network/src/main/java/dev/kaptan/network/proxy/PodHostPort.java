@@ -26,16 +26,27 @@ public record PodHostPort(
     /** The mask of a node's Pod CIDR, as the node IPAM controller allocates it. */
     static final String NODE_MASK = "255.255.255.0";
 
+    /** Returns whether this host port receives the traffic to an address of the host. */
+    boolean serves(String address, String otherProtocol, int port) {
+        return port == hostPort
+                && protocol.equals(otherProtocol)
+                && (isEverywhere() || address.equals(hostAddress));
+    }
+
+    private boolean isEverywhere() {
+        return hostAddress == null || hostAddress.equals("0.0.0.0");
+    }
+
     /** Returns the nftables claims for this host port; none for IPv6 addresses. */
     List<NftElementClaim> claims() {
-        boolean everywhere = hostAddress == null || hostAddress.equals("0.0.0.0");
+
         if (!Ipv4Addresses.isAddress(podAddress)
                 || (hostAddress != null && !Ipv4Addresses.isAddress(hostAddress))) {
             return List.of();
         }
         var claims = new ArrayList<NftElementClaim>();
         claims.add(
-                everywhere
+                isEverywhere()
                         ? claim("host_ports", "")
                         : claim("bound_host_ports", hostAddress + " . "));
         if (sharedAddress != null && Ipv4Addresses.isAddress(sharedAddress)) {

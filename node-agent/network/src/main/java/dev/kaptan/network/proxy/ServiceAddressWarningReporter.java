@@ -27,6 +27,7 @@ final class ServiceAddressWarningReporter {
     private final WarningEventReporter warningEvents;
     private final BiFunction<String, String, @Nullable Service> services;
     private final Map<ObjectKey, List<String>> rejectedAddresses = new HashMap<>();
+    private final Map<ObjectKey, List<String>> yieldedPorts = new HashMap<>();
     private final Map<ObjectKey, List<String>> oversized = new HashMap<>();
     private final Map<String, Integer> eventCounts = new HashMap<>();
 
@@ -44,19 +45,27 @@ final class ServiceAddressWarningReporter {
 
     /** Records the external IPs that a Service specifies but may not use. */
     void setRejectedAddresses(ObjectKey service, List<String> addresses) {
-        if (addresses.isEmpty()) {
-            rejectedAddresses.remove(service);
-        } else {
-            rejectedAddresses.put(service, addresses);
-        }
+        set(rejectedAddresses, service, addresses);
+    }
+
+    /**
+     * Records the ports on the host that an Ingress or Gateway leaves to the host ports of Pods.
+     */
+    void setYieldedPorts(ObjectKey service, List<String> ports) {
+        set(yieldedPorts, service, ports);
     }
 
     /** Records the warnings about the {@link ServiceLimits} that a Service exceeds. */
     void setLimitWarnings(ObjectKey service, List<String> warnings) {
-        if (warnings.isEmpty()) {
-            oversized.remove(service);
+        set(oversized, service, warnings);
+    }
+
+    private static void set(
+            Map<ObjectKey, List<String>> byService, ObjectKey service, List<String> values) {
+        if (values.isEmpty()) {
+            byService.remove(service);
         } else {
-            oversized.put(service, warnings);
+            byService.put(service, values);
         }
     }
 
@@ -79,6 +88,13 @@ final class ServiceAddressWarningReporter {
                                 service.toString(),
                                 "the external address %s is not routed to this Service: it is reserved for the cluster or local to each host"
                                         .formatted(address))));
+        yieldedPorts.forEach((service, ports) ->
+                ports.forEach(port ->
+                        report(
+                                service.toString(),
+                                port
+                                        + " is not routed to this Service: a Pod has it as its"
+                                        + " hostPort")));
         rules.lostClaims()
                 .forEach(lost ->
                         report(

@@ -49,6 +49,7 @@ final class ServicePortReader {
     private final TopologyHints topology;
     private final ExternalIpFilter external;
     private final Map<ObjectKey, HostProxyEndpoint> hostServers = new ConcurrentHashMap<>();
+    private final Map<String, List<PodHostPort>> hostPorts = new ConcurrentHashMap<>();
 
     ServicePortReader(ProxySettings settings, Supplier<String> zone) {
         this.settings = settings;
@@ -73,6 +74,39 @@ final class ServicePortReader {
     }
 
     /**
+     * Replaces the host ports of a Pod, and returns the Services whose routing may depend on them.
+     */
+    Set<ObjectKey> setHostPorts(String podUid, List<PodHostPort> ports) {
+        if (ports.isEmpty()) {
+            hostPorts.remove(podUid);
+        } else {
+            hostPorts.put(podUid, ports);
+        }
+        return Set.copyOf(hostServers.keySet());
+    }
+
+    /**
+     * Returns the ports on the host's addresses that a Service's proxy leaves to a Pod, as {@code
+     * ADDRESS:PORT}.
+     */
+    List<String> yieldedPorts(ObjectKey service) {
+        var server = server(service);
+        return server.addresses().stream()
+                .flatMap(address ->
+                        server.ports().keySet().stream()
+                                .filter(port -> isHostPort(address, "tcp", port))
+                                .map(port -> address + ":" + port))
+                .sorted()
+                .toList();
+    }
+
+    private boolean isHostPort(String address, String protocol, int port) {
+        return hostPorts.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(each -> each.serves(address, protocol, port));
+    }
+
+    /**
      * Returns the routing information for each port, or an empty list for a headless or
      * ExternalName Service.
      *
@@ -90,7 +124,7 @@ final class ServicePortReader {
         }
         var server = server(ObjectKey.of(service));
         var limits = new ServiceLimits(spec.getPorts().size());
-        var externalFrontends = externalFrontends(service, server, limits, warnings);
+        var externalFrontends = externalFrontends(service, limits, warnings);
         var endpoints =
                 new ServiceEndpoints(
                         slices,
@@ -108,13 +142,17 @@ final class ServicePortReader {
                             limits.endpointsPerPort(),
                             () -> truncated.set(true));
             var all = orHostServer(own, port, addresses, server);
+            var protocol = ServiceEndpoints.protocol(port.getProtocol());
+            var onHost =
+                    server.addresses().stream()
+                            .filter(address -> !isHostPort(address, protocol, port.getPort()));
             ports.add(
                     new ServicePortInfo(
-                            ServiceEndpoints.protocol(port.getProtocol()),
+                            protocol,
                             port.getPort(),
                             requireNonNullElse(port.getNodePort(), 0),
                             addresses,
-                            externalFrontends.external(),
+                            Stream.concat(externalFrontends.external().stream(), onHost).toList(),
                             externalFrontends.balancers(),
                             externalFrontends.sourceRanges(),
                             LOCAL.equals(spec.getInternalTrafficPolicy()),
@@ -140,10 +178,7 @@ final class ServicePortReader {
      * take priority over external IPs.
      */
     private ExternalFrontends externalFrontends(
-            Service service,
-            HostProxyEndpoint server,
-            ServiceLimits limits,
-            Consumer<String> warnings) {
+            Service service, ServiceLimits limits, Consumer<String> warnings) {
         var spec = service.getSpec();
         var ranges =
                 List.copyOf(
@@ -158,10 +193,7 @@ final class ServicePortReader {
             warnings.accept(limits.tooManyAddresses(balancers + others, desired));
         }
         return new ExternalFrontends(
-                Stream.concat(allExternal.stream().limit(others), server.addresses().stream())
-                        .toList(),
-                allBalancers.subList(0, balancers),
-                ranges);
+                allExternal.subList(0, others), allBalancers.subList(0, balancers), ranges);
     }
 
     /** Returns the host proxy that acts as a Service's endpoint. */

@@ -216,6 +216,7 @@ public final class ServiceProxy implements AutoCloseable {
     public void hostPorts(String podUid, List<PodHostPort> ports) {
         changedHostPorts.put(
                 podUid, ports.stream().flatMap(port -> port.claims().stream()).toList());
+        this.ports.setHostPorts(podUid, ports).forEach(this::enqueue);
         controller.queue().add(SyncKey.RULES);
     }
 
@@ -388,6 +389,7 @@ public final class ServiceProxy implements AutoCloseable {
         var service = services.store().get(key);
         addressWarnings.setRejectedAddresses(
                 key, service == null ? List.of() : ports.rejectedExternalIps(service));
+        addressWarnings.setYieldedPorts(key, ports.yieldedPorts(key));
         var warnings = new ArrayList<String>();
         if (service == null) {
             addressWarnings.setLimitWarnings(key, warnings);

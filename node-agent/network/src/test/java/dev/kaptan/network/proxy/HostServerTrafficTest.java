@@ -94,6 +94,28 @@ class HostServerTrafficTest {
     }
 
     @Test
+    void anIngressLeavesLocalhostToAPodWithThatHostPort() {
+        var reader = new ServicePortReader(SETTINGS, () -> "");
+        var ingress = service("ingress", INGRESS, 80);
+        var key = ObjectKey.of(ingress);
+        reader.setHostProxy(key, new HostProxyEndpoint(Map.of(80, 8001), List.of("127.0.0.1")));
+
+        assertThat(
+                        reader.setHostPorts(
+                                "uid",
+                                List.of(new PodHostPort("tcp", null, 80, "10.211.0.2", 80, null))))
+                .containsExactly(key);
+        assertThat(reader.of(ingress, List.of(), _ -> {}).getFirst().externalAddresses()).isEmpty();
+        assertThat(reader.yieldedPorts(key)).containsExactly("127.0.0.1:80");
+
+        reader.setHostPorts(
+                "uid", List.of(new PodHostPort("tcp", "127.0.0.2", 80, "10.211.0.2", 80, null)));
+        assertThat(reader.of(ingress, List.of(), _ -> {}).getFirst().externalAddresses())
+                .containsExactly("127.0.0.1");
+        assertThat(reader.yieldedPorts(key)).isEmpty();
+    }
+
+    @Test
     void aStoppedAgentRefusesNeitherDnsNorIngressClients() throws Exception {
         route(8001);
         var impatient = pod.withShortTimeout();
