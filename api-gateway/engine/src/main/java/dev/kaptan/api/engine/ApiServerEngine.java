@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.admission.CsrRequesterAdmission;
 import dev.kaptan.api.engine.admission.DefaultIngressClass;
 import dev.kaptan.api.engine.admission.DefaultStorageClass;
 import dev.kaptan.api.engine.admission.DefaultTolerationSeconds;
+import dev.kaptan.api.engine.admission.IgnoredFieldWarner;
 import dev.kaptan.api.engine.admission.NamespaceLifecycle;
 import dev.kaptan.api.engine.admission.NodeRestriction;
 import dev.kaptan.api.engine.admission.OwnerReferencesPermissionEnforcement;
@@ -354,6 +355,7 @@ final class ApiServerEngine implements ApiServer {
                         new DeviceTaintTimeDefaulter(config.clock()),
                         new RbacEscalationAdmission(roles),
                         new DeviceRequestAdmission(resources),
+                        new IgnoredFieldWarner(resources),
                         new MandatoryFlowControlAdmission(),
                         new TerminatingCrdAdmission(name -> crds.isTerminating(name))));
     }

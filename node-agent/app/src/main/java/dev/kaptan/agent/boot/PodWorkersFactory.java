@@ -119,7 +119,8 @@ record PodWorkersFactory(
                 base.events,
                 network::rules,
                 properties.address(),
-                new SandboxSpecFactory(base.classes, properties.hostPortAddress()),
+                new SandboxSpecFactory(
+                        base.classes, properties.hostPortAddress(), properties.clusterDomain()),
                 context.clock());
     }
 

@@ -22,13 +22,18 @@ import java.util.stream.Collectors;
 public final class SandboxSpecFactory {
     private static final int MAX_HOSTNAME_LENGTH = 63;
 
+    private static final int MAX_FQDN_LENGTH = 64;
+
     private final RuntimeClassResolver classes;
+    private final String clusterDomain;
     private final @Nullable String hostPortAddress;
 
     /**
      * @param hostPortAddress listen address for host ports without a hostIP; null for all addresses
      */
-    public SandboxSpecFactory(RuntimeClassResolver classes, @Nullable String hostPortAddress) {
+    public SandboxSpecFactory(
+            RuntimeClassResolver classes, @Nullable String hostPortAddress, String clusterDomain) {
+        this.clusterDomain = clusterDomain;
         this.classes = classes;
         this.hostPortAddress = hostPortAddress;
     }
@@ -36,7 +41,8 @@ public final class SandboxSpecFactory {
     /**
      * Builds the sandbox spec of a Pod.
      *
-     * @throws PodConfigException if the Pod's RuntimeClass is not found
+     * @throws PodConfigException if the Pod's RuntimeClass is not found, or its hostname is too
+     *     long
      */
     public SandboxSpec of(Pod pod, int attempt) {
         var spec = pod.getSpec();
@@ -45,7 +51,7 @@ public final class SandboxSpecFactory {
         return new SandboxSpec(
                 PodAccessors.identity(pod),
                 attempt,
-                hostNetwork ? null : hostname(pod),
+                hostNetwork ? null : kernelHostname(pod, hostname(pod), clusterDomain),
                 hostNetwork,
                 Boolean.TRUE.equals(spec.getHostPID()),
                 Boolean.TRUE.equals(spec.getHostIPC()),
@@ -70,6 +76,41 @@ public final class SandboxSpecFactory {
         return name.length() <= MAX_HOSTNAME_LENGTH
                 ? name
                 : name.substring(0, MAX_HOSTNAME_LENGTH).replaceAll("[-.]+$", "");
+    }
+
+    /** Returns the name of a Pod below its subdomain, or null if it has none. */
+    public static @Nullable String fqdn(Pod pod, String hostname, String clusterDomain) {
+        var subdomain = pod.getSpec().getSubdomain();
+        return subdomain == null
+                        || subdomain.isEmpty()
+                        || pod.getSpec().getHostnameOverride() != null
+                ? null
+                : "%s.%s.%s.svc.%s"
+                        .formatted(
+                                hostname,
+                                subdomain,
+                                pod.getMetadata().getNamespace(),
+                                clusterDomain);
+    }
+
+    /**
+     * Returns what {@code hostname} prints in a Pod, which follows {@code setHostnameAsFQDN}.
+     *
+     * @throws PodConfigException if the name is too long for the kernel
+     */
+    public static String kernelHostname(Pod pod, String hostname, String clusterDomain) {
+        var fqdn = fqdn(pod, hostname, clusterDomain);
+        if (fqdn == null
+                || !Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
+                || PodAccessors.usesHostNetwork(pod)) {
+            return hostname;
+        }
+        if (fqdn.length() > MAX_FQDN_LENGTH) {
+            throw PodConfigException.of(
+                    "FQDN %s is too long (%d characters is the max, %d characters requested)"
+                            .formatted(fqdn, MAX_FQDN_LENGTH, fqdn.length()));
+        }
+        return fqdn;
     }
 
     /**

@@ -119,7 +119,8 @@ record SimulatedPodWorkersFactory(
                 events,
                 () -> PodNetworkRules.NONE,
                 SimulatedNode.ADDRESS,
-                new SandboxSpecFactory(new ApiRuntimeClassResolver(context.client()), null),
+                new SandboxSpecFactory(
+                        new ApiRuntimeClassResolver(context.client()), null, "cluster.local"),
                 context.clock());
     }
 

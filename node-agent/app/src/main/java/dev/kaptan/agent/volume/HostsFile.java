@@ -1,5 +1,7 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.container.SandboxSpecFactory;
+
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -21,17 +23,9 @@ final class HostsFile {
                         .append("fe00::2\tip6-allrouters\n")
                         .append(ip)
                         .append('\t');
-        var subdomain = pod.getSpec().getSubdomain();
-        if (subdomain != null
-                && !subdomain.isEmpty()
-                && pod.getSpec().getHostnameOverride() == null) {
-            text.append(
-                    "%s.%s.%s.svc.%s\t"
-                            .formatted(
-                                    hostname,
-                                    subdomain,
-                                    pod.getMetadata().getNamespace(),
-                                    clusterDomain));
+        var fqdn = SandboxSpecFactory.fqdn(pod, hostname, clusterDomain);
+        if (fqdn != null) {
+            text.append(fqdn).append('\t');
         }
         text.append(hostname).append('\n');
         return text.append(aliases(pod)).toString();

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.spec.PodAccessors;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,7 +50,9 @@ public final class KubeletManagedFileWriter {
             var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
             var fitting = desired.truncated();
             writeReadable(directories.resolvConf(uid), fitting.text());
-            writeReadable(directories.hostname(uid), hostname + "\n");
+            writeReadable(
+                    directories.hostname(uid),
+                    SandboxSpecFactory.kernelHostname(pod, hostname, dns.get().domain()) + "\n");
             return fitting.truncationWarnings(desired);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

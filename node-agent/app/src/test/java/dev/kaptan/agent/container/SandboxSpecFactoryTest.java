@@ -24,7 +24,8 @@ class SandboxSpecFactoryTest {
                         }
                         return CLASSES.get(name);
                     },
-                    null);
+                    null,
+                    "cluster.local");
 
     private static Pod of(String runtimeClass) {
         var pod = TestPods.pod("Always", TestPods.container("app"));
@@ -54,5 +55,20 @@ class SandboxSpecFactoryTest {
         assertThat(specs.of(pod, 0).userNamespace()).isFalse();
         pod.getSpec().setHostUsers(false);
         assertThat(specs.of(pod, 0).userNamespace()).isTrue();
+    }
+
+    @Test
+    void theHostnameIsFullyQualifiedOnRequestIfItFits() {
+        var pod = of(null);
+        pod.getMetadata().setNamespace("shop");
+        pod.getSpec().setHostname("a");
+        pod.getSpec().setSetHostnameAsFQDN(true);
+        assertThat(specs.of(pod, 0).hostname()).isEqualTo("a");
+
+        pod.getSpec().setSubdomain("web");
+        assertThat(specs.of(pod, 0).hostname()).isEqualTo("a.web.shop.svc.cluster.local");
+
+        pod.getSpec().setHostname("a".repeat(38));
+        assertThatThrownBy(() -> specs.of(pod, 0)).hasMessageContaining("65 characters requested");
     }
 }

@@ -18,8 +18,8 @@ import java.util.Map;
  * Compares the served API with that of Kubernetes and documents the result. {@code
  * upstream/api.txt} is an extract of Kubernetes' {@code api/openapi-spec/swagger.json}, and {@code
  * -Dkaptan.swagger=FILE} regenerates it. What 1.37 added was extracted from the protobuf
- * definitions of k8s.io/api instead. The entries of {@code upstream/left-out.txt} were found by
- * searching the sources for each field name.
+ * definitions of k8s.io/api instead. The entries of {@code left-out.txt} were found by searching
+ * the sources for each field name.
  */
 class KindsDocTest {
 
@@ -33,7 +33,7 @@ class KindsDocTest {
 
             The stable resources of Kubernetes 1.37 that Kaptan serves. See also [compatibility](compatibility.md).
 
-            "all" means create, delete, deletecollection, get, list, patch, update and watch. Fields without effect are still validated, stored and returned; the numbers refer to the [reasons](#reasons).
+            "all" means create, delete, deletecollection, get, list, patch, update and watch. Fields without effect are still validated, stored and returned; the numbers refer to the [reasons](#reasons). In a cluster with Kaptan's nodes, a write that adds such a field gets a warning, unless Kubernetes ignores the field too or it is part of a status.
             """;
 
     private final ApiSurface own =
@@ -59,7 +59,10 @@ class KindsDocTest {
 
     private static UnsupportedApiList leftOut() {
         try {
-            return UnsupportedApiList.parse(Files.readAllLines(UPSTREAM.resolve("left-out.txt")));
+            return UnsupportedApiList.parse(
+                    Files.readAllLines(
+                            Path.of(
+                                    "src/main/resources/dev/kaptan/api/model/release/left-out.txt")));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
@@ -87,7 +90,7 @@ class KindsDocTest {
                         }
                     }
                 });
-        assertThat(missing).as("add them, or a reason to upstream/left-out.txt").isEmpty();
+        assertThat(missing).as("add them, or a reason to left-out.txt").isEmpty();
     }
 
     @Test

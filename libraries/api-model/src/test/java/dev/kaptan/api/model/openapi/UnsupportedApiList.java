@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * The parts of upstream's API that Kaptan does not implement, with reasons. A line that starts with
- * {@code #} gives the reason for the lines below it. Each of those lists a type with its ignored
- * fields ({@code *} for all) or a resource with its unserved operations.
+ * {@code #} or {@code #!} gives the reason for the lines below it. Each of those lists a type with
+ * its ignored fields ({@code *} for all) or a resource with its unserved operations.
  *
  * @param entries reason numbers by type and field, or by resource and verb
  */
@@ -22,7 +22,7 @@ record UnsupportedApiList(List<String> reasons, Map<String, Integer> entries) {
         var entries = new HashMap<String, Integer>();
         for (var line : lines) {
             if (line.startsWith("#")) {
-                reasons.add(line.substring(1).strip());
+                reasons.add(line.replaceFirst("#!?", "").strip());
             } else {
                 var words = line.split(" ");
                 int names = line.contains("/") || line.startsWith("v1 ") ? 2 : 1;
