@@ -121,8 +121,8 @@ final class ClusterZone {
                     ? List.of(new Alias(DnsRecords.name(spec.getExternalName())))
                     : List.of();
         }
-        var clusterIp = DnsRecords.parseAddress(requireNonNullElse(spec.getClusterIP(), ""));
-        if (clusterIp == null || below.size() == 1) {
+        var clusterIps = DnsRecords.clusterIps(service);
+        if (clusterIps.isEmpty() || below.size() == 1) {
             return services.slicesOf(service).stream()
                     .flatMap(slice -> ofEndpoints(service, slice, below))
                     .toList();
@@ -130,7 +130,9 @@ final class ClusterZone {
         var ports = PortSelector.of(below);
         return spec.getPorts().stream()
                 .filter(port -> ports.matches(port.getName(), port.getProtocol()))
-                .<ZoneEntry>map(port -> new Server(nameOf(service), clusterIp, port.getPort()))
+                .<ZoneEntry>flatMap(port ->
+                        clusterIps.stream()
+                                .map(ip -> new Server(nameOf(service), ip, port.getPort())))
                 .toList();
     }
 

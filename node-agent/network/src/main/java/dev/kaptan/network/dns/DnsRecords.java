@@ -1,5 +1,7 @@
 package dev.kaptan.network.dns;
 
+import io.fabric8.kubernetes.api.model.Service;
+
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
@@ -13,7 +15,10 @@ import org.xbill.DNS.Type;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Converts between text, addresses, DNS names and records. */
 final class DnsRecords {
@@ -53,6 +58,17 @@ final class DnsRecords {
         } catch (IllegalArgumentException e) {
             return null;
         }
+    }
+
+    /** Returns a Service's cluster IP of each family; none if it is headless. */
+    static List<InetAddress> clusterIps(Service service) {
+        var spec = service.getSpec();
+        return Stream.concat(
+                        Stream.ofNullable(spec.getClusterIP()),
+                        spec.getClusterIPs().stream().skip(1))
+                .map(DnsRecords::parseAddress)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Returns the address that a reverse name stands for, or null for any other name. */

@@ -27,9 +27,10 @@ final class InformerServiceLookup implements ServiceLookup {
     private static final CacheIndex<Service> BY_ADDRESS =
             new CacheIndex<>(
                     "cluster-address",
-                    service -> {
-                        return indexKeys(Stream.ofNullable(service.getSpec().getClusterIP()));
-                    });
+                    service ->
+                            DnsRecords.clusterIps(service).stream()
+                                    .map(InetAddress::getHostAddress)
+                                    .toList());
 
     private static final CacheIndex<EndpointSlice> BY_ENDPOINT =
             new CacheIndex<>(

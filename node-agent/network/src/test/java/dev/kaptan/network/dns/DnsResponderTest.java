@@ -37,6 +37,7 @@ class DnsResponderTest {
                             service("web", "10.96.0.20", "http", 80),
                             service("db", "None", "sql", 5432),
                             service("idle", "None", "sql", 5432),
+                            dualStack(service("both", "10.96.0.21", "http", 80), "fd00::21"),
                             external("mirror", "www.example.com"),
                             external("first", "second.default.svc.cluster.local"),
                             external("second", "web.default.svc.cluster.local"),
@@ -79,6 +80,11 @@ class DnsResponderTest {
                 .build();
     }
 
+    private static Service dualStack(Service service, String second) {
+        service.getSpec().setClusterIPs(List.of(service.getSpec().getClusterIP(), second));
+        return service;
+    }
+
     private static Service external(String name, String target) {
         var service = service(name, null, "none", 1);
         service.getSpec().setType("ExternalName");
@@ -115,6 +121,9 @@ class DnsResponderTest {
         "web.default.svc.cluster.local., A, NOERROR, 10.96.0.20",
         "WEB.Default.svc.CLUSTER.local., A, NOERROR, 10.96.0.20",
         "web.default.svc.cluster.local., AAAA, NOERROR, ",
+        "both.default.svc.cluster.local., A, NOERROR, 10.96.0.21",
+        "both.default.svc.cluster.local., AAAA, NOERROR, fd00:0:0:0:0:0:0:21",
+        "both.default.svc.cluster.local., SRV, NOERROR, 0 50 80 both.default.svc.cluster.local.",
         "web.default.svc.cluster.local., SRV, NOERROR, 0 100 80 web.default.svc.cluster.local.",
         "_http._tcp.web.default.svc.cluster.local., SRV, NOERROR, 0 100 80"
                 + " web.default.svc.cluster.local.",
