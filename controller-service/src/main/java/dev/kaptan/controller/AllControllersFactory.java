@@ -246,7 +246,7 @@ final class AllControllersFactory implements ControlLoopFactory {
                             "node-ipam-controller",
                             (all, context) ->
                                     new NodeIpamController(
-                                            all.settings.network().clusterCidr(), context)),
+                                            all.settings.network().clusterCidrs(), context)),
                     new Entry(
                             "token-cleaner-controller",
                             (all, context) -> new BootstrapTokenController(context)),

@@ -3,6 +3,7 @@ package dev.kaptan.controller;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.HostName;
@@ -18,11 +19,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The configuration properties of the controller service.
  *
- * @param clusterCidr the range from which Nodes get their Pod CIDRs
+ * @param clusterCidr the range from which Nodes get their Pod CIDRs, or one range of each IP family
+ *     with a comma between them
  * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null leaves
  *     them to an external controller
  * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}, which is created if
@@ -60,10 +63,10 @@ public record ControllerProperties(
         @DefaultValue("true") boolean leaderElect,
         @DefaultValue Set<String> disable) {
     public ControllerProperties {
-        requireRange("cluster-cidr", clusterCidr);
+        requireRange("cluster-cidr", clusterCidr, IpPrefix::parseOnePerFamily);
         disable = Set.copyOf(disable);
         if (loadBalancerCidr != null) {
-            requireRange("load-balancer-cidr", loadBalancerCidr);
+            requireRange("load-balancer-cidr", loadBalancerCidr, Ipv4Cidr::parse);
         }
         if (rootCa != null) {
             requireFile("root-ca", rootCa, "the PEM file of the cluster's CA");
@@ -117,7 +120,7 @@ public record ControllerProperties(
     public ControllerSettings settings() throws IOException {
         return new ControllerSettings(
                 new ControllerSettings.Network(
-                        Ipv4Cidr.parse(clusterCidr),
+                        IpPrefix.parseOnePerFamily(clusterCidr),
                         loadBalancerCidr == null ? null : Ipv4Cidr.parse(loadBalancerCidr),
                         clusterDns),
                 rootCa == null ? null : Files.readString(rootCa),
@@ -146,9 +149,9 @@ public record ControllerProperties(
                 : null;
     }
 
-    private static void requireRange(String property, String range) {
+    private static void requireRange(String property, String range, Consumer<String> parser) {
         try {
-            Ipv4Cidr.parse(range);
+            parser.accept(range);
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException(
                     "kaptan.controller." + property + ": " + malformed.getMessage(), malformed);

@@ -3,6 +3,7 @@ package dev.kaptan.controller;
 import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -39,14 +41,14 @@ public record ControllerSettings(
     /**
      * The addresses that controllers assign.
      *
-     * @param clusterCidr the range from which Nodes get their Pod CIDRs
+     * @param clusterCidrs the ranges from which Nodes get their Pod CIDRs, one for each IP family
      * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null
      *     disables the load balancer, Ingress and Gateway controllers
      * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}; null creates
      *     none
      */
     public record Network(
-            Ipv4Cidr clusterCidr,
+            List<IpPrefix> clusterCidrs,
             @Nullable Ipv4Cidr loadBalancerCidr,
             @Nullable String clusterDns) {}
 

@@ -42,8 +42,7 @@ class ControllerPropertiesTest {
     @Test
     void namesAnInvalidRangeInTheError() {
         assertThatThrownBy(() -> bind(Map.of("kaptan.controller.cluster-cidr", "ten")))
-                .hasStackTraceContaining(
-                        "kaptan.controller.cluster-cidr: 'ten' is not a valid IPv4 CIDR");
+                .hasStackTraceContaining("kaptan.controller.cluster-cidr: 'ten' is not a CIDR");
     }
 
     @Test

@@ -36,7 +36,8 @@ import java.util.Set;
  *     authorizers and their order. The default is {@code Node}, then {@code RBAC}
  * @param authorizationPolicyFile upstream's ABAC policy, for authorizers of type {@code ABAC}
  * @param tokenFile upstream's static token CSV: {@code token,user,uid,"group1,group2"}
- * @param serviceCidr the IP range of Services
+ * @param serviceCidr the IP range of Services, or one range of each IP family with a comma between
+ *     them
  * @param kubernetesVersion the Kubernetes release whose API is served, {@code 1.34} to {@code
  *     1.37}. The default is the latest
  * @param advertiseAddress the address at which Pods reach this server. Defaults to the listen

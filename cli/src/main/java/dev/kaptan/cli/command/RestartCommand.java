@@ -1,8 +1,12 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.runtime.host.HostNetworks;
+import dev.kaptan.standalone.config.ClusterNetworkSelector;
+import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterLauncher;
@@ -61,6 +65,14 @@ final class RestartCommand implements Callable<Integer> {
                                 new UpCommand(options)::call,
                                 () -> container.up(previous, Set.of()));
             }
+        }
+        if (config.isSet(
+                ClusterSetting.IP_FAMILY)) { // refuses a change while the cluster still serves
+            new ClusterNetworkSelector(
+                            ServiceCidrAllocator.of(cluster.directory()),
+                            config,
+                            HostNetworks.read())
+                    .family();
         }
         var role = cluster.isJoinedNode() ? ClusterProcessRole.NODE : ClusterProcessRole.CLUSTER;
         var launcher = new ClusterLauncher(cluster, System.out);

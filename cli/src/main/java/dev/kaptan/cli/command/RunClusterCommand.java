@@ -108,6 +108,7 @@ public final class RunClusterCommand implements Callable<Integer> {
         var networks =
                 new ClusterNetworkSelector(
                         ServiceCidrAllocator.of(dataDirectory), config, HostNetworks.read());
+        networks.family();
         var engine =
                 plane == null
                         ? networks.engine()

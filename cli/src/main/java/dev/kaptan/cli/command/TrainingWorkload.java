@@ -7,6 +7,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.DelayScheduler;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -122,6 +123,7 @@ record TrainingWorkload(KubernetesClient client) {
                         new SimulatedNodes(
                                 List.of("training"),
                                 Map.of(),
+                                ClusterIpFamily.IPV4,
                                 informers,
                                 new SimulationContext(
                                         client,

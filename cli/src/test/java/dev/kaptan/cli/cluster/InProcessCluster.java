@@ -1,10 +1,12 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.command.RunClusterCommand;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
@@ -59,6 +61,25 @@ public final class InProcessCluster implements TestCluster {
                 new InProcessCluster(
                         FreePorts.options(
                                 directory, nodes, EngineSelector.of(directory, "simulated")));
+        cluster.start();
+        return cluster;
+    }
+
+    /** Like {@link #simulated(Path, int)}, with one node and {@code --ip-family}. */
+    static InProcessCluster simulated(Path directory, ClusterIpFamily family) throws Exception {
+        DataDirectoryMarker.claim(directory);
+        var free = FreePorts.options(directory, 1, EngineSelector.of(directory, "simulated"));
+        var cluster =
+                new InProcessCluster(
+                        new ClusterOptions(
+                                directory,
+                                free.port(),
+                                free.statePort(),
+                                1,
+                                1,
+                                free.engine(),
+                                new ServiceNetwork(free.services().services(), family),
+                                null));
         cluster.start();
         return cluster;
     }

@@ -15,6 +15,7 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.admission.AdmissionPlugin;
@@ -56,6 +57,7 @@ public final class ClusterBuilder {
     private @Nullable Backend backend;
     private @Nullable Integer simulatedNodes;
     private KubernetesRelease release = KubernetesRelease.DEFAULT;
+    private ClusterIpFamily family = ClusterIpFamily.IPV4;
     private int port;
     private boolean customResourcesOnly;
 
@@ -75,6 +77,17 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder kubernetesVersion(String version) {
         release = KubernetesRelease.parse(version);
+        return this;
+    }
+
+    /**
+     * Sets the IP families of Services, simulated Nodes and their Pods.
+     *
+     * @param name {@code ipv4}, which is the default, {@code ipv6} or {@code dual}
+     * @throws IllegalArgumentException if the name is another
+     */
+    public ClusterBuilder ipFamily(String name) {
+        family = ClusterIpFamily.parse(name);
         return this;
     }
 
@@ -234,7 +247,8 @@ public final class ClusterBuilder {
                         clock ->
                                 InMemoryServerSettings.of(
                                                 clock, port == 0 ? DEFAULT_PORT : port, true)
-                                        .with(served),
+                                        .with(served)
+                                        .with(family),
                         Instrumentation.NONE);
         memory.listenOn(port);
         return memory;

@@ -1,32 +1,34 @@
 package dev.kaptan.controller.nodeipam;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Splits the cluster CIDR into equally sized Node CIDRs. Has no side effects. */
+/** Splits a cluster CIDR into equally sized Node CIDRs. Has no side effects. */
 final class NodeCidrAllocator {
-    /** Upstream's node-cidr-mask-size for IPv4: 254 Pods per Node. */
-    private static final int NODE_PREFIX = 24;
+    /** Nodes get ranges from the first 2^16, which is upstream's limit for IPv6. */
+    private static final int MAX_INDEX_BITS = 16;
 
-    private final Ipv4Cidr cluster;
+    private final IpPrefix cluster;
 
-    NodeCidrAllocator(Ipv4Cidr cluster) {
-        if (cluster.prefix() > NODE_PREFIX) {
+    /** Upstream's node-cidr-mask-size, which is 254 Pods per Node for IPv4. */
+    private final int nodePrefix;
+
+    NodeCidrAllocator(IpPrefix cluster) {
+        nodePrefix = cluster.family().select(24, 64);
+        if (cluster.prefix() > nodePrefix) {
             throw new IllegalArgumentException(
-                    "cluster range " + cluster + " is smaller than a node's /" + NODE_PREFIX);
+                    "cluster range " + cluster + " is smaller than a node's /" + nodePrefix);
         }
         this.cluster = cluster;
     }
 
     /** Returns the first free CIDR, or null if all are in use. */
     @Nullable String firstFree(Set<String> taken) {
-        for (int i = 0; i < 1 << (NODE_PREFIX - cluster.prefix()); i++) {
-            var range =
-                    new Ipv4Cidr(cluster.first().plus(i << (32 - NODE_PREFIX)), NODE_PREFIX)
-                            .toString();
+        for (int i = 0; i < 1 << Math.min(nodePrefix - cluster.prefix(), MAX_INDEX_BITS); i++) {
+            var range = cluster.subnet(nodePrefix, i).toString();
             if (!taken.contains(range)) {
                 return range;
             }

@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loop.ManagerContext;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -15,15 +15,16 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** Assigns Pod CIDRs to Nodes. Uses one worker, because two could assign the same CIDR. */
 public final class NodeIpamController implements ControlLoop {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final ManagerContext context;
-    private final NodeCidrAllocator ranges;
+    private final List<NodeCidrAllocator> ranges;
     private final Informer<Node> nodes;
     private final Controller<String> controller;
 
@@ -31,13 +32,15 @@ public final class NodeIpamController implements ControlLoop {
      * CIDRs that are assigned but may not be in the informer cache yet. Accessed only by the single
      * worker.
      */
-    private final Map<String, String> assigned = new HashMap<>();
+    private final Map<String, List<String>> assigned = new HashMap<>();
 
-    /** Creates a controller that allocates each Node's Pod CIDR from {@code clusterCidr}. */
-    public NodeIpamController(Ipv4Cidr clusterCidr, ManagerContext shared) {
+    /**
+     * Creates a controller that allocates each Node a Pod CIDR from each of {@code clusterCidrs}.
+     */
+    public NodeIpamController(List<IpPrefix> clusterCidrs, ManagerContext shared) {
         var context = shared.of("node-controller", "cidrAllocator");
         this.context = context;
-        ranges = new NodeCidrAllocator(clusterCidr);
+        ranges = clusterCidrs.stream().map(NodeCidrAllocator::new).toList();
         controller = context.controllers().controller("node_ipam", 1, this::reconcile);
         nodes = context.informers().of(Node.class);
         nodes.handle(new NodeHandler());
@@ -59,9 +62,8 @@ public final class NodeIpamController implements ControlLoop {
             assigned.remove(name);
             return ReconcileResult.done();
         }
-        var range =
-                assigned.containsKey(name) ? assigned.get(name) : ranges.firstFree(cidrsInUse());
-        if (range == null) {
+        var cidrs = assigned.containsKey(name) ? assigned.get(name) : firstFree();
+        if (cidrs.size() < ranges.size()) {
             context.events()
                     .normal(
                             node,
@@ -69,22 +71,24 @@ public final class NodeIpamController implements ControlLoop {
                             "Node " + name + " status is now: CIDRNotAvailable");
             return ReconcileResult.retry();
         }
-        assigned.put(name, range);
+        assigned.put(name, cidrs);
         context.client()
                 .resource(node)
                 .patch(
                         MERGE,
                         "{\"spec\":{\"podCIDR\":\"%s\",\"podCIDRs\":[\"%s\"]}}"
-                                .formatted(range, range));
+                                .formatted(cidrs.getFirst(), String.join("\",\"", cidrs)));
         return ReconcileResult.done();
     }
 
-    private Set<String> cidrsInUse() {
-        var taken = new HashSet<>(assigned.values());
+    /** Returns a free CIDR of each family that has one. */
+    private List<String> firstFree() {
+        var taken = new HashSet<String>();
+        assigned.values().forEach(taken::addAll);
         nodes.store().list().stream()
                 .filter(NodeIpamController::hasPodCidr)
-                .forEach(node -> taken.add(node.getSpec().getPodCIDR()));
-        return taken;
+                .forEach(node -> taken.addAll(node.getSpec().getPodCIDRs()));
+        return ranges.stream().flatMap(range -> Stream.ofNullable(range.firstFree(taken))).toList();
     }
 
     private static boolean hasPodCidr(Node node) {

@@ -3,17 +3,19 @@ package dev.kaptan.controller.nodeipam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
+import java.util.Set;
 
 class NodeCidrAllocatorTest {
 
     @Test
     void everyNodeGetsItsOwnCidrUntilAllAreInUse() {
-        var ranges = new NodeCidrAllocator(Ipv4Cidr.parse("10.244.0.0/22"));
+        var ranges = new NodeCidrAllocator(IpPrefix.parse("10.244.0.0/22"));
         var taken = new HashSet<String>();
         for (var range = ranges.firstFree(taken); range != null; range = ranges.firstFree(taken)) {
             taken.add(range);
@@ -38,7 +40,14 @@ class NodeCidrAllocatorTest {
 
     @Test
     void rejectsAClusterCidrSmallerThanANodeCidr() {
-        assertThatThrownBy(() -> new NodeCidrAllocator(Ipv4Cidr.parse("10.0.0.0/25")))
+        assertThatThrownBy(() -> new NodeCidrAllocator(IpPrefix.parse("10.0.0.0/25")))
                 .hasMessageContaining("smaller than a node's /24");
+    }
+
+    @Test
+    void aNodeGetsAnIpv6RangeOf64Bits() {
+        var ranges = new NodeCidrAllocator(IpPrefix.parse("fd00:10:244::/63"));
+        assertThat(ranges.firstFree(Set.of("fd00:10:244::/64"))).isEqualTo("fd00:10:244:1::/64");
+        assertThat(ranges.firstFree(Set.of("fd00:10:244::/64", "fd00:10:244:1::/64"))).isNull();
     }
 }

@@ -13,6 +13,9 @@ record ClusterContainer(String kubeconfig, ClusterRule stop) {
                     "a cluster with real containers enforces RBAC and runs all components: omit"
                             + " rbac and without");
         }
+        if (!options.ipFamily.equals("ipv4")) {
+            throw new IllegalArgumentException("real containers have only IPv4: omit ipFamily");
+        }
         if (ClusterContainer.class.getClassLoader().getResource(MODULE) == null) {
             throw new IllegalStateException(
                     "real containers need the test dependency dev.kaptan:kaptan-testcontainers");

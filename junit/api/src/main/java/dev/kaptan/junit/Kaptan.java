@@ -87,7 +87,8 @@ public final class Kaptan implements AutoCloseable {
                             options.nodes,
                             options.rbac,
                             options.disabled,
-                            options.kubernetesVersion),
+                            options.kubernetesVersion,
+                            options.ipFamily),
                     null);
         }
         var container = ClusterContainer.start(options);

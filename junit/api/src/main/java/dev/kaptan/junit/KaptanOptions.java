@@ -16,7 +16,8 @@ import java.util.Set;
 public final class KaptanOptions {
 
     /** One node, RBAC enforced, and all components running. */
-    public static final KaptanOptions DEFAULT = new KaptanOptions(1, true, Set.of(), "", false);
+    public static final KaptanOptions DEFAULT =
+            new KaptanOptions(1, true, Set.of(), "", "ipv4", false);
 
     private static final int MAX_NODES = 1000;
 
@@ -27,6 +28,7 @@ public final class KaptanOptions {
     /** Empty for the latest release. */
     final String kubernetesVersion;
 
+    final String ipFamily;
     final boolean containers;
 
     private KaptanOptions(
@@ -34,7 +36,9 @@ public final class KaptanOptions {
             boolean rbac,
             Set<String> disabled,
             String kubernetesVersion,
+            String ipFamily,
             boolean containers) {
+        this.ipFamily = ipFamily;
         this.containers = containers;
         this.nodes = nodes;
         this.rbac = rbac;
@@ -53,7 +57,7 @@ public final class KaptanOptions {
         if (nodes < 0 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
         }
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
     }
 
     /**
@@ -63,7 +67,7 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withRbac(boolean rbac) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
     }
 
     /**
@@ -75,7 +79,18 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withKubernetesVersion(String kubernetesVersion) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
+    }
+
+    /**
+     * Sets the IP families of Services, Nodes and Pods. Another value makes {@link
+     * Kaptan#start(KaptanOptions)} fail, as does any but {@code ipv4} with real containers.
+     *
+     * @param ipFamily {@code ipv4}, {@code ipv6} or {@code dual}
+     * @return the changed options
+     */
+    public KaptanOptions withIpFamily(String ipFamily) {
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
     }
 
     /**
@@ -89,7 +104,8 @@ public final class KaptanOptions {
     public KaptanOptions without(String... components) {
         var all = new HashSet<>(disabled);
         all.addAll(List.of(components));
-        return new KaptanOptions(nodes, rbac, Set.copyOf(all), kubernetesVersion, containers);
+        return new KaptanOptions(
+                nodes, rbac, Set.copyOf(all), kubernetesVersion, ipFamily, containers);
     }
 
     /**
@@ -104,6 +120,6 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withContainers(boolean containers) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
     }
 }

@@ -67,6 +67,13 @@ public @interface KaptanTest {
     String kubernetesVersion() default "";
 
     /**
+     * See {@link KaptanOptions#withIpFamily}.
+     *
+     * @return {@code ipv4}, {@code ipv6} or {@code dual}
+     */
+    String ipFamily() default "ipv4";
+
+    /**
      * See {@link KaptanOptions#without}.
      *
      * @return the components that do not run, such as {@code deployment-controller}

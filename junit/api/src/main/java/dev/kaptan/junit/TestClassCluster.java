@@ -82,6 +82,7 @@ final class TestClassCluster {
                                     .withRbac(requested.rbac())
                                     .withContainers(requested.containers())
                                     .withKubernetesVersion(requested.kubernetesVersion())
+                                    .withIpFamily(requested.ipFamily())
                                     .without(requested.without()));
             cluster = running;
             redirection = DefaultClientConfig.attach(running);

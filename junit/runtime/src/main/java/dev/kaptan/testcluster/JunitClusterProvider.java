@@ -5,6 +5,7 @@ import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
 import dev.kaptan.junit.internal.ExplorationBackend;
@@ -21,7 +22,12 @@ public final class JunitClusterProvider implements ClusterProvider {
 
     @Override
     public ClusterBackend start(
-            int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion) {
+            int nodes,
+            boolean rbac,
+            Set<String> disabled,
+            String kubernetesVersion,
+            String ipFamily) {
+        var family = ClusterIpFamily.parse(ipFamily);
         var release =
                 kubernetesVersion.isEmpty()
                         ? KubernetesRelease.DEFAULT
@@ -34,7 +40,8 @@ public final class JunitClusterProvider implements ClusterProvider {
                     new TestCluster(
                             clock ->
                                     InMemoryServerSettings.of(clock, listener.port(), rbac)
-                                            .with(release),
+                                            .with(release)
+                                            .with(family),
                             builder,
                             containerRules);
             cluster.enableComponents();

@@ -11,6 +11,7 @@ import java.util.Map;
  * A sandbox as reported by the runtime.
  *
  * @param ip its address, or null if it uses the host network or is not running
+ * @param secondaryIp its address of the other IP family, if it has one
  */
 public record Sandbox(
         String id,
@@ -18,6 +19,7 @@ public record Sandbox(
         int attempt,
         boolean running,
         @Nullable String ip,
+        @Nullable String secondaryIp,
         Map<String, String> labels,
         Instant createdAt) {
 
@@ -27,5 +29,17 @@ public record Sandbox(
         ArgumentChecks.notNegative("attempt", attempt);
         labels = Map.copyOf(labels);
         requireNonNull(createdAt, "createdAt");
+    }
+
+    /** Creates a sandbox with at most one address. */
+    public Sandbox(
+            String id,
+            PodIdentity pod,
+            int attempt,
+            boolean running,
+            @Nullable String ip,
+            Map<String, String> labels,
+            Instant createdAt) {
+        this(id, pod, attempt, running, ip, null, labels, createdAt);
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.ControllerSettings;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 
@@ -38,7 +39,7 @@ public interface Backend extends AutoCloseable {
      */
     default Component simulatedNodes(ComponentClients clients, int count, boolean runPods) {
         return new SimulatedNodesComponent(
-                clients, clock(), count, runPods ? PodScript.NONE : null);
+                clients, clock(), count, ClusterIpFamily.IPV4, runPods ? PodScript.NONE : null);
     }
 
     /**

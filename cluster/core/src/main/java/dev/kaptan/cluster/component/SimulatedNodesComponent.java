@@ -4,6 +4,7 @@ import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.agent.simulated.SimulationContext;
 import dev.kaptan.client.connect.ComponentIdentity;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.service.Cleanups;
 
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class SimulatedNodesComponent implements Component {
     private final ComponentClients clients;
     private final Clock clock;
     private final List<String> names;
+    private final ClusterIpFamily family;
     private final @Nullable PodScript script;
     private volatile @Nullable SimulatedNodes running;
 
@@ -32,7 +34,12 @@ public final class SimulatedNodesComponent implements Component {
      *     pending
      */
     public SimulatedNodesComponent(
-            ComponentClients clients, Clock clock, int count, @Nullable PodScript script) {
+            ComponentClients clients,
+            Clock clock,
+            int count,
+            ClusterIpFamily family,
+            @Nullable PodScript script) {
+        this.family = family;
         this.clients = clients;
         this.clock = clock;
         this.names = IntStream.rangeClosed(1, count).mapToObj(number -> "node-" + number).toList();
@@ -55,7 +62,7 @@ public final class SimulatedNodesComponent implements Component {
                         Objects.requireNonNullElse(script, PodScript.NONE),
                         clock,
                         connection.queues().delayer());
-        var nodes = stop.own(new SimulatedNodes(names, Map.of(), informers, context));
+        var nodes = stop.own(new SimulatedNodes(names, Map.of(), family, informers, context));
         stop.add(informers);
         nodes.register(true);
         if (script != null) {

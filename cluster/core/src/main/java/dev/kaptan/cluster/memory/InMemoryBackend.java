@@ -25,6 +25,8 @@ import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.Telemetry;
 import dev.kaptan.controller.ControllerSettings;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
@@ -262,9 +264,14 @@ public final class InMemoryBackend implements Backend {
     public Component simulatedNodes(ComponentClients clients, int count, boolean runPods) {
         var component =
                 new SimulatedNodesComponent(
-                        clients, clock, count, runPods ? instrumentation.script() : null);
+                        clients, clock, count, family(), runPods ? instrumentation.script() : null);
         nodes = component;
         return component;
+    }
+
+    /** Nodes and Pods have the families of Services. */
+    private ClusterIpFamily family() {
+        return ClusterIpFamily.of(IpPrefix.parseOnePerFamily(settings.serviceCidr()));
     }
 
     /**
@@ -284,7 +291,10 @@ public final class InMemoryBackend implements Backend {
         var controllers =
                 new ControllerSettings(
                         new ControllerSettings.Network(
-                                Ipv4Cidr.parse(SimulatedNodes.POD_RANGE),
+                                IpPrefix.parseOnePerFamily(
+                                        family().join(
+                                                        SimulatedNodes.POD_RANGE,
+                                                        SimulatedNodes.IPV6_POD_RANGE)),
                                 Ipv4Cidr.parse("192.0.2.0/24"),
                                 null),
                         null,

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.HostNetworks;
@@ -23,6 +24,45 @@ public record ClusterNetworkSelector(
         ServiceCidrAllocator allocator, ClusterConfig config, HostNetworks host) {
 
     private static final int ADDRESSES_PER_NODE = 256;
+
+    /**
+     * Returns the cluster's IP families. Changes nothing, so call it first.
+     *
+     * @throws IllegalArgumentException if an existing cluster has others, or the other options rule
+     *     them out
+     */
+    public ClusterIpFamily family() {
+        var requested = config.get(ClusterSetting.IP_FAMILY);
+        var current = allocator.hasCluster() ? allocator.savedFamily() : ClusterIpFamily.IPV4;
+        var family = requested == null ? current : ClusterIpFamily.parse(requested);
+        if (family != current && allocator.hasCluster()) {
+            throw cannotChange(ClusterSetting.IP_FAMILY, current);
+        }
+        if (family == ClusterIpFamily.IPV4) {
+            return family;
+        }
+        var engine = config.get(ClusterSetting.ENGINE);
+        if (!ClusterMetadata.SIMULATED.equals(
+                engine == null
+                        ? ClusterMetadata.read(allocator.dataDirectory()).engine()
+                        : engine)) {
+            throw new IllegalArgumentException(
+                    "--ip-family %s needs --engine simulated: real containers have only IPv4"
+                            .formatted(family));
+        }
+        for (var setting :
+                List.of(
+                        ClusterSetting.APISERVER_ADVERTISE_ADDRESS,
+                        ClusterSetting.ETCD_SERVERS,
+                        ClusterSetting.SERVICE_CIDR)) {
+            if (config.isSet(setting)
+                    && (setting != ClusterSetting.SERVICE_CIDR || family == ClusterIpFamily.IPV6)) {
+                throw new IllegalArgumentException(
+                        "--ip-family %s does not support %s".formatted(family, setting.flag()));
+            }
+        }
+        return family;
+    }
 
     /**
      * Selects the container engine, with the cluster's Pod CIDR.
@@ -115,10 +155,19 @@ public record ClusterNetworkSelector(
      * @param etcd an external store, which may already contain a cluster
      */
     public ServiceNetwork services(NodeEngine engine, @Nullable StoreEndpoints etcd) {
-        return allocator.choose(
-                etcd,
-                config.cidr(ClusterSetting.SERVICE_CIDR),
-                host.reserving(List.of(engine.nodeRanges())));
+        var family = family();
+        var chosen =
+                allocator.choose(
+                        etcd,
+                        config.cidr(ClusterSetting.SERVICE_CIDR),
+                        host.reserving(List.of(engine.nodeRanges())));
+        if (chosen.family() != family && etcd != null) {
+            throw new IllegalArgumentException(
+                    "the cluster in --etcd-servers has IPv6 Services, which kaptan up does not"
+                            + " support there");
+        }
+        allocator.saveFamily(family);
+        return new ServiceNetwork(chosen.services(), family);
     }
 
     static void requireFree(String option, Ipv4Cidr range, HostNetworks host) {
@@ -130,7 +179,7 @@ public record ClusterNetworkSelector(
         }
     }
 
-    static IllegalArgumentException cannotChange(ClusterSetting setting, Ipv4Cidr current) {
+    static IllegalArgumentException cannotChange(ClusterSetting setting, Object current) {
         return new IllegalArgumentException(
                 "%1$s cannot be changed, and this cluster has %2$s: use %1$s none, or start over with kaptan reset"
                         .formatted(setting.flag(), current));

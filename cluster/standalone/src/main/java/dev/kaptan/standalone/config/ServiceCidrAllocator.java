@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
@@ -108,7 +109,17 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
     public @Nullable ServiceNetwork saved() {
         var text = ClusterMetadata.read(dataDirectory).serviceCidr();
-        return text == null ? null : new ServiceNetwork(Ipv4Cidr.parseSubnet(text));
+        return text == null ? null : new ServiceNetwork(Ipv4Cidr.parseSubnet(text), savedFamily());
+    }
+
+    void saveFamily(ClusterIpFamily family) {
+        var name = family == ClusterIpFamily.IPV4 ? null : family.toString();
+        ClusterMetadata.update(dataDirectory, metadata -> metadata.withIpFamily(name));
+    }
+
+    ClusterIpFamily savedFamily() {
+        var name = ClusterMetadata.read(dataDirectory).ipFamily();
+        return name == null ? ClusterIpFamily.IPV4 : ClusterIpFamily.parse(name);
     }
 
     private static @Nullable ServiceNetwork readFromStore(StoreEndpoints etcd) throws IOException {
@@ -156,6 +167,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     public boolean reserve(ServiceNetwork network) throws IOException {
         var range = network.services().toString();
         ClusterMetadata.update(dataDirectory, metadata -> metadata.withServiceCidr(range));
+        saveFamily(network.family());
         return claims.tryClaim(network.services(), dataDirectory);
     }
 

@@ -1,6 +1,8 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
@@ -18,9 +20,10 @@ import java.util.List;
 /**
  * The Service address ranges of a cluster.
  *
- * @param services the cluster IP range; the load balancer range is adjacent to it
+ * @param services the IPv4 range of cluster IPs, unused in an IPv6 cluster; the load balancer range
+ *     is adjacent to it
  */
-public record ServiceNetwork(Ipv4Cidr services) {
+public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
 
     /** The default, which starts at 10.96.0.0 like kubeadm's Service CIDR. */
     public static final ServiceNetwork DEFAULT =
@@ -36,6 +39,10 @@ public record ServiceNetwork(Ipv4Cidr services) {
     private static final int PREFIX = 16;
     private static final int DNS_OFFSET = 10;
 
+    public ServiceNetwork(Ipv4Cidr services) {
+        this(services, ClusterIpFamily.IPV4);
+    }
+
     public static ServiceNetwork from(Ipv4Address first) {
         return new ServiceNetwork(Ipv4Cidr.subnet(first, PREFIX));
     }
@@ -50,9 +57,16 @@ public record ServiceNetwork(Ipv4Cidr services) {
     public static @Nullable ServiceNetwork read(StoreReader store) throws IOException {
         var stored = store.value(SERVICE_CIDR_KEY);
         if (stored != null && stored.length > 0 && stored[0] == '{') {
-            var cidr = JsonMapper.shared().readTree(stored).at("/spec/cidrs/0").asString("");
+            var cidrs = JsonMapper.shared().readTree(stored).at("/spec/cidrs");
+            var cidr = cidrs.path(0).asString("");
+            if (cidr.equals(ClusterIpFamily.IPV6_SERVICE_RANGE)) {
+                return new ServiceNetwork(DEFAULT.services, ClusterIpFamily.IPV6);
+            }
             if (cidr.matches("[\\d.]+/(1[2-9]|2[0-4])")) {
-                return new ServiceNetwork(Ipv4Cidr.parse(cidr));
+                boolean dual =
+                        cidrs.path(1).asString("").equals(ClusterIpFamily.IPV6_SERVICE_RANGE);
+                return new ServiceNetwork(
+                        Ipv4Cidr.parse(cidr), dual ? ClusterIpFamily.DUAL : ClusterIpFamily.IPV4);
             }
         }
         return of(store.value(KUBERNETES_SERVICE_KEY));
@@ -75,14 +89,23 @@ public record ServiceNetwork(Ipv4Cidr services) {
         }
     }
 
+    /** Returns the ranges of cluster IPs, with a comma between those of two families. */
+    public String clusterIpRanges() {
+        return family.join(services.toString(), ClusterIpFamily.IPV6_SERVICE_RANGE);
+    }
+
+    private String primaryIp(int offset) {
+        return IpPrefix.parseOnePerFamily(clusterIpRanges()).getFirst().at(offset).toString();
+    }
+
     /** Returns the cluster IP of the Service {@code default/kubernetes}. */
     public String apiIp() {
-        return services.first().plus(1).toString();
+        return primaryIp(1);
     }
 
     /** Returns the cluster IP of the Service {@code kube-system/kube-dns}. */
     String dnsIp() {
-        return services.first().plus(DNS_OFFSET).toString();
+        return primaryIp(DNS_OFFSET);
     }
 
     /** Returns the range for Services of type LoadBalancer. */

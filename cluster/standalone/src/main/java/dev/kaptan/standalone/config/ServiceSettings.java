@@ -9,6 +9,7 @@ import dev.kaptan.agent.boot.config.CsiProperties;
 import dev.kaptan.agent.boot.config.EvictionProperties;
 import dev.kaptan.agent.boot.config.ServiceProxyProperties;
 import dev.kaptan.agent.boot.config.ShutdownProperties;
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.controller.ControllerProperties;
 import dev.kaptan.controller.ControllerProperties.ClusterSigning;
@@ -187,7 +188,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                                             : options.apiEndpoint())
                             .set(
                                     GatewayProperties::serviceCidr,
-                                    options.services().services().toString())
+                                    options.services().clusterIpRanges())
                             .set(
                                     GatewayProperties::kubernetesVersion,
                                     options.features().release().toString())
@@ -290,7 +291,11 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                         controllers
                                 .set(
                                         ControllerProperties::clusterCidr,
-                                        options.engine().nodeRanges().toString())
+                                        options.services()
+                                                .family()
+                                                .join(
+                                                        options.engine().nodeRanges().toString(),
+                                                        SimulatedNodes.IPV6_POD_RANGE))
                                 .set(
                                         ControllerProperties::loadBalancerCidr,
                                         options.services().loadBalancerRange().toString())
@@ -354,7 +359,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                 .set(
                         AgentProperties::listen,
                         options.agentAddress(index) + ":" + options.agentPort(index))
-                .set(AgentProperties::nodeAddress, options.hostAddress(index))
+                .set(
+                        AgentProperties::nodeAddress,
+                        options.services().family().join(options.hostAddress(index), "::1"))
                 .set(
                         AgentProperties::hostPortAddress,
                         options.nodes() > 1 ? options.nodeAddress(index) : null)

@@ -42,6 +42,12 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
                         setting.flag() + " is not supported for a cluster in a container");
             }
         }
+        if (config.isSet(ClusterSetting.IP_FAMILY)
+                && !"ipv4".equals(config.get(ClusterSetting.IP_FAMILY))) {
+            throw new IllegalArgumentException(
+                    "--ip-family %s needs --engine simulated: real containers have only IPv4"
+                            .formatted(config.get(ClusterSetting.IP_FAMILY)));
+        }
         var variables = new TreeMap<>(environment);
         variables.keySet().removeIf(name -> !name.matches(SETTINGS));
         variables.putAll(ProxyVariables.forContainers(environment));

@@ -28,6 +28,7 @@ import java.util.function.UnaryOperator;
  * @param storeBasePort the API port from which the members' peer ports were derived
  * @param podCidr the Pod IP range, if the engine does not choose it
  * @param nodeName the name that {@code kaptan init} gave to this host's node
+ * @param ipFamily {@code ipv6} or {@code dual}; null for IPv4
  */
 public record ClusterMetadata(
         @Nullable String name,
@@ -36,7 +37,8 @@ public record ClusterMetadata(
         @Nullable Integer storeMembers,
         @Nullable Integer storeBasePort,
         @Nullable String podCidr,
-        @Nullable String nodeName) {
+        @Nullable String nodeName,
+        @Nullable String ipFamily) {
 
     public static final String SIMULATED = "simulated";
     public static final String EMBEDDED = "embedded";
@@ -48,7 +50,7 @@ public record ClusterMetadata(
     static final String NAME = "metadata.yaml";
 
     private static final ClusterMetadata EMPTY =
-            new ClusterMetadata(null, null, null, null, null, null, null);
+            new ClusterMetadata(null, null, null, null, null, null, null, null);
 
     private static final String HEADER = "# Written by Kaptan. The options are in config.yaml.\n";
 
@@ -102,7 +104,8 @@ public record ClusterMetadata(
                 members == null ? null : Integer.valueOf(members),
                 port == null ? null : Integer.valueOf(port),
                 values.get("pod-cidr"),
-                values.get("node-name"));
+                values.get("node-name"),
+                values.get("ip-family"));
     }
 
     private void write(Path dataDirectory) throws IOException {
@@ -110,6 +113,7 @@ public record ClusterMetadata(
         values.put("name", name);
         values.put("node-name", nodeName);
         values.put("engine", engine);
+        values.put("ip-family", ipFamily);
         values.put("service-cidr", serviceCidr);
         values.put("pod-cidr", podCidr);
         values.put("store-members", storeMembers);
@@ -142,30 +146,78 @@ public record ClusterMetadata(
 
     public ClusterMetadata withName(String name) {
         return new ClusterMetadata(
-                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
+                name,
+                engine,
+                serviceCidr,
+                storeMembers,
+                storeBasePort,
+                podCidr,
+                nodeName,
+                ipFamily);
     }
 
     public ClusterMetadata withEngine(@Nullable String engine) {
         return new ClusterMetadata(
-                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
+                name,
+                engine,
+                serviceCidr,
+                storeMembers,
+                storeBasePort,
+                podCidr,
+                nodeName,
+                ipFamily);
     }
 
     public ClusterMetadata withServiceCidr(@Nullable String serviceCidr) {
         return new ClusterMetadata(
-                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
+                name,
+                engine,
+                serviceCidr,
+                storeMembers,
+                storeBasePort,
+                podCidr,
+                nodeName,
+                ipFamily);
     }
 
     public ClusterMetadata withStore(int members, @Nullable Integer basePort) {
-        return new ClusterMetadata(name, engine, serviceCidr, members, basePort, podCidr, nodeName);
+        return new ClusterMetadata(
+                name, engine, serviceCidr, members, basePort, podCidr, nodeName, ipFamily);
     }
 
     public ClusterMetadata withNodeName(String nodeName) {
         return new ClusterMetadata(
-                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
+                name,
+                engine,
+                serviceCidr,
+                storeMembers,
+                storeBasePort,
+                podCidr,
+                nodeName,
+                ipFamily);
     }
 
     public ClusterMetadata withPodCidr(@Nullable String podCidr) {
         return new ClusterMetadata(
-                name, engine, serviceCidr, storeMembers, storeBasePort, podCidr, nodeName);
+                name,
+                engine,
+                serviceCidr,
+                storeMembers,
+                storeBasePort,
+                podCidr,
+                nodeName,
+                ipFamily);
+    }
+
+    public ClusterMetadata withIpFamily(@Nullable String ipFamily) {
+        return new ClusterMetadata(
+                name,
+                engine,
+                serviceCidr,
+                storeMembers,
+                storeBasePort,
+                podCidr,
+                nodeName,
+                ipFamily);
     }
 }

@@ -32,6 +32,8 @@ public enum ClusterSetting {
             "Range of Pod IPs of a new cluster. The default is one that the host does not use"),
     SERVICE_CIDR(
             null, "Range of Service IPs of a new cluster. LoadBalancers get the adjacent range"),
+    IP_FAMILY(
+            null, "IP families of a new cluster: ipv4, or with simulated nodes also ipv6 or dual"),
     POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
     DISABLE(
             null,
@@ -85,6 +87,7 @@ public enum ClusterSetting {
             case APISERVER_ADVERTISE_ADDRESS -> "ADDRESS";
             case ALLOW_EXTERNAL_TRAFFIC -> "BOOLEAN";
             case POD_CIDR, SERVICE_CIDR -> "CIDR";
+            case IP_FAMILY -> "FAMILY";
             case POD_NETWORK -> "MODE";
             case DISABLE -> "NAMES";
             case MANIFESTS, PLUGINS -> "DIR";
@@ -100,6 +103,7 @@ public enum ClusterSetting {
         return switch (this) {
             case KUBERNETES_VERSION -> KubernetesRelease.versions();
             case ENGINE -> List.of("docker", "embedded", "container", "simulated");
+            case IP_FAMILY -> List.of("ipv4", "ipv6", "dual");
             case POD_NETWORK -> List.of("auto", "routes", "vxlan");
             case DISABLE -> BuiltInComponent.keys();
             case LOGGING_FORMAT -> List.of("text", "json");
@@ -135,6 +139,7 @@ public enum ClusterSetting {
                         .collect(Collectors.joining(","));
             }
             case PORT, STATE_PORT, STATE_MEMBERS, NODES -> require(value, "\\d{1,9}", "a number");
+            case IP_FAMILY -> require(value, "ipv4|ipv6|dual", "ipv4, ipv6 or dual");
             case LOGGING_FORMAT -> require(value, "text|json", "text or json");
             case ALLOW_EXTERNAL_TRAFFIC -> require(value, "true|false", "true or false");
             case KUBERNETES_VERSION -> KubernetesRelease.parse(value);

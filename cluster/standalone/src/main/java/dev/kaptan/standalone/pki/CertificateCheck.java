@@ -2,6 +2,7 @@ package dev.kaptan.standalone.pki;
 
 import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.CertificateProfile;
+import dev.kaptan.helpers.net.IpAddress;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -65,7 +66,7 @@ final class CertificateCheck {
 
     private static Set<String> requiredNames(CertificateProfile profile) {
         var desired = new HashSet<>(profile.dnsNames());
-        desired.addAll(profile.addresses());
+        profile.addresses().forEach(address -> desired.add(IpAddress.canonical(address)));
         return desired;
     }
 
@@ -74,7 +75,7 @@ final class CertificateCheck {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             var found = new HashSet<String>();
             if (names != null) {
-                names.forEach(name -> found.add(String.valueOf(name.get(1))));
+                names.forEach(name -> found.add(IpAddress.canonical(String.valueOf(name.get(1)))));
             }
             return found;
         } catch (GeneralSecurityException e) {

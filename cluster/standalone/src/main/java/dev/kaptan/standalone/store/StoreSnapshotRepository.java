@@ -184,7 +184,9 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         var store = new BackupFile(state).read();
         var network = ServiceNetwork.read(store.view()::value);
         var now = ServiceCidrAllocator.of(dataDirectory).saved();
-        if (network != null && now != null && !network.equals(now)) {
+        if (network != null
+                && now != null
+                && !network.clusterIpRanges().equals(now.clusterIpRanges())) {
             throw new IllegalArgumentException(
                     "%s was saved with a different Service CIDR: run kaptan restore %s --force"
                             .formatted(name, state));

@@ -3,6 +3,7 @@ package dev.kaptan.standalone.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
@@ -110,5 +111,46 @@ class ClusterNetworkSelectorTest {
                                 .getBytes(StandardCharsets.UTF_8));
 
         assertThat(network.services()).hasToString("10.9.0.0/20");
+    }
+
+    private ClusterNetworkSelector selector(String family, String engine) {
+        return new ClusterNetworkSelector(
+                new ServiceCidrAllocator(
+                        directory.resolve("data"),
+                        new CidrClaims(directory.resolve("claims/services"))),
+                ClusterConfig.DEFAULTS.with(
+                        Map.of(ClusterSetting.IP_FAMILY, family, ClusterSetting.ENGINE, engine)),
+                new HostNetworks(List.of(), List.of()));
+    }
+
+    @Test
+    void aSimulatedClusterKeepsItsIpFamilies() throws IOException {
+        assertThatThrownBy(() -> selector("dual", "none").family())
+                .hasMessage(
+                        "--ip-family dual needs --engine simulated: real containers have only"
+                                + " IPv4");
+        var first = selector("dual", "simulated");
+        var ranges = first.services(first.engine(), null);
+        assertThat(ranges.clusterIpRanges()).isEqualTo("10.96.0.0/16,fd00:10:96::/112");
+        Files.createFile(Files.createDirectory(directory.resolve("data/pki")).resolve("ca.crt"));
+
+        var next = selector("none", "none");
+        assertThat(next.services(next.engine(), null)).isEqualTo(ranges);
+        assertThatThrownBy(() -> selector("ipv4", "none").family())
+                .hasMessageStartingWith("--ip-family cannot be changed, and this cluster has dual");
+        assertThatThrownBy(() -> selector("none", "embedded").family())
+                .hasMessageContaining("needs --engine simulated");
+    }
+
+    @Test
+    void aStoreRevealsItsIpFamilies() throws IOException {
+        for (var family : ClusterIpFamily.values()) {
+            var network = new ServiceNetwork(ServiceNetwork.DEFAULT.services(), family);
+            var stored =
+                    "{\"spec\":{\"cidrs\":[\"%s\"]}}"
+                            .formatted(network.clusterIpRanges().replace(",", "\",\""));
+            assertThat(ServiceNetwork.read(_ -> stored.getBytes(StandardCharsets.UTF_8)))
+                    .isEqualTo(network);
+        }
     }
 }

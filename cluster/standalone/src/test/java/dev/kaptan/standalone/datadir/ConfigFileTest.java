@@ -36,6 +36,7 @@ class ConfigFileTest {
                         case DISABLE -> "ingress,gateway";
                         case KUBERNETES_VERSION -> "1.34";
                         case LOGGING_FORMAT -> "json";
+                        case IP_FAMILY -> "dual";
                         default -> "a: #b 'c'";
                     });
         }

@@ -11,9 +11,15 @@ public interface ClusterProvider {
      *
      * @param disabled the components that do not run
      * @param kubernetesVersion empty for the default
-     * @throws IllegalArgumentException if a component or the version is unknown
+     * @param ipFamily {@code ipv4}, {@code ipv6} or {@code dual}
+     * @throws IllegalArgumentException if a component, the version or the family is unknown
      */
-    ClusterBackend start(int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion);
+    ClusterBackend start(
+            int nodes,
+            boolean rbac,
+            Set<String> disabled,
+            String kubernetesVersion,
+            String ipFamily);
 
     /**
      * Begins an exploration.

@@ -33,6 +33,11 @@ public enum IpFamily {
         return this == IPV4 ? IPV6 : IPV4;
     }
 
+    /** Returns the value that belongs to this family. */
+    public <T> T select(T ipv4, T ipv6) {
+        return this == IPV4 ? ipv4 : ipv6;
+    }
+
     @Override
     public String toString() {
         return apiName;

@@ -173,7 +173,7 @@ public final class NodeAgent implements AutoCloseable {
                         network::rulesFailure),
                 new NodeSettings(
                         properties.nodeName(),
-                        properties.address(),
+                        properties.addresses(),
                         properties.listenHost(),
                         properties.listenPort(),
                         properties.nodeLabels(),
@@ -182,7 +182,12 @@ public final class NodeAgent implements AutoCloseable {
                         reservation),
                 context.events()::normal,
                 context.events()::warning,
-                runtime::updatePodCidr,
+                // Only simulated Pods get an address of a second family.
+                cidrs ->
+                        runtime.updatePodCidr(
+                                properties.simulated()
+                                        ? String.join(",", cidrs)
+                                        : cidrs.getFirst()),
                 context.clock());
     }
 

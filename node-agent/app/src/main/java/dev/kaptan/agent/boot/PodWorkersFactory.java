@@ -79,7 +79,7 @@ record PodWorkersFactory(
                                 capacity,
                                 PodWorkerMetrics.of(context.tracer(), context.meters()),
                                 PodWorkerMetrics.startTimer(context.meters())::record,
-                                properties.address(),
+                                properties.addresses(),
                                 context.clock()),
                         base.threads);
         probeResults.setWorkers(workers);

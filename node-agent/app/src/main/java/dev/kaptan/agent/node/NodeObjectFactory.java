@@ -74,7 +74,7 @@ final class NodeObjectFactory {
     Map<String, String> annotations(Map<String, String> others) {
         var all = new HashMap<>(others);
         var agent = settings.agentAddress();
-        if (agent.startsWith("127.") && !agent.equals(settings.address())) {
+        if (agent.startsWith("127.") && !agent.equals(settings.addresses().getFirst())) {
             all.put(AGENT_ADDRESS, agent);
         } else {
             all.remove(AGENT_ADDRESS);
@@ -99,8 +99,10 @@ final class NodeObjectFactory {
         long hugePages = observed.hugePages().values().stream().mapToLong(Long::longValue).sum();
         return new NodeStatusBuilder()
                 .withAddresses(
-                        new NodeAddress(settings.address(), "InternalIP"),
-                        new NodeAddress(settings.name(), "Hostname"))
+                        settings.addresses().stream()
+                                .map(ip -> new NodeAddress(ip, "InternalIP"))
+                                .toList())
+                .addToAddresses(new NodeAddress(settings.name(), "Hostname"))
                 .withCapacity(resources(observed, 1, memory(observed)))
                 .withAllocatable(
                         resources(

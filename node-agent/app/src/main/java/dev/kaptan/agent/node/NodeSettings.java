@@ -1,11 +1,13 @@
 package dev.kaptan.agent.node;
 
+import java.util.List;
 import java.util.Map;
 
 /**
  * The configuration of the node.
  *
- * @param address the address at which clients reach the node
+ * @param addresses the address at which clients reach the node in each IP family, the primary one
+ *     first
  * @param agentAddress the listen address of the agent's API
  * @param kubeletPort the port of the agent's API
  * @param labels labels in addition to the well-known ones
@@ -14,7 +16,7 @@ import java.util.Map;
  */
 public record NodeSettings(
         String name,
-        String address,
+        List<String> addresses,
         String agentAddress,
         int kubeletPort,
         Map<String, String> labels,

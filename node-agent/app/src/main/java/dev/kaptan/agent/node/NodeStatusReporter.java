@@ -58,7 +58,7 @@ public final class NodeStatusReporter implements Runnable {
     private final NodeLeaseRenewer leaseRenewer;
     private final NodeEventRecorder events;
     private final NodeEventRecorder warnings;
-    private final Consumer<String> onPodCidr;
+    private final Consumer<List<String>> onPodCidr;
     private final InstantSource clock;
     private final Semaphore woken = new Semaphore(0);
     private Instant reported = Instant.MIN;
@@ -69,7 +69,7 @@ public final class NodeStatusReporter implements Runnable {
 
     /**
      * @param informer the informer for this node's Node object
-     * @param onPodCidr receives the node's Pod CIDR on every status report
+     * @param onPodCidr receives the node's Pod CIDRs on every status report
      */
     public NodeStatusReporter(
             KubernetesClient client,
@@ -78,7 +78,7 @@ public final class NodeStatusReporter implements Runnable {
             NodeSettings settings,
             NodeEventRecorder events,
             NodeEventRecorder warnings,
-            Consumer<String> onPodCidr,
+            Consumer<List<String>> onPodCidr,
             InstantSource clock) {
         this.client = client;
         this.informer = informer;
@@ -157,11 +157,12 @@ public final class NodeStatusReporter implements Runnable {
     /** Passes the Pod CIDR to the runtime before the node becomes Ready and receives Pods. */
     private ObservedNode withNetwork(ObservedNode found, @Nullable Node known) {
         var cidr = podCidr(known);
-        if (cidr == null) {
+        if (known == null || cidr == null) {
             return found.withoutNetwork("the node has no pod CIDR yet");
         }
         try {
-            onPodCidr.accept(cidr);
+            var all = known.getSpec().getPodCIDRs();
+            onPodCidr.accept(all.isEmpty() ? List.of(cidr) : all);
             return found;
         } catch (ContainerRuntimeException rejected) {
             return found.withoutNetwork(String.valueOf(rejected.getMessage()));

@@ -9,8 +9,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -46,13 +44,13 @@ public final class SimulatedNodeReporter {
     /**
      * Creates the Node as Ready.
      *
-     * @param podCidr null to let the controller manager assign it
+     * @param podCidrs empty to let the controller manager assign them
      */
-    public void register(@Nullable String podCidr) {
+    public void register(List<String> podCidrs) {
         var node = factory.initialNode(observed, clock.instant());
-        if (podCidr != null) {
-            node.getSpec().setPodCIDR(podCidr);
-            node.getSpec().setPodCIDRs(List.of(podCidr));
+        if (!podCidrs.isEmpty()) {
+            node.getSpec().setPodCIDR(podCidrs.getFirst());
+            node.getSpec().setPodCIDRs(podCidrs);
         }
         client.resource(node).create();
     }

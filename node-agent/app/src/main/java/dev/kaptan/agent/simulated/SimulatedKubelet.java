@@ -39,7 +39,8 @@ public final class SimulatedKubelet {
 
     SimulatedKubelet(
             String name,
-            String podCidr,
+            List<String> podCidrs,
+            List<String> addresses,
             NodeSource node,
             PodSource byUid,
             Supplier<List<Pod>> pods,
@@ -50,7 +51,7 @@ public final class SimulatedKubelet {
         runtime =
                 new InMemoryContainerRuntime(
                         context.clock(), this::behavior, ContainerSimulator.NODE);
-        runtime.updatePodCidr(podCidr);
+        runtime.updatePodCidr(String.join(",", podCidrs));
         var host =
                 new SimulatedPodHost(
                         name,
@@ -62,7 +63,7 @@ public final class SimulatedKubelet {
         cache = new RuntimePodCache(runtime, host::owns, duration -> {});
         factory =
                 new SimulatedPodWorkersFactory(
-                        context, node, pods, simulator, runtime, cache, host);
+                        context, node, addresses, pods, simulator, runtime, cache, host);
     }
 
     /** A delayed exit goes through a timer, so that a later script can cancel it. */

@@ -6,6 +6,7 @@ import dev.kaptan.agent.node.NodeSettings;
 import dev.kaptan.agent.node.SimulatedNodeReporter;
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,14 +19,15 @@ import java.util.Map;
 /** One simulated node. Its kubelet is created for its first Pod, so an empty node costs little. */
 final class SimulatedNode implements NodeSource {
 
-    static final String ADDRESS = "127.0.0.1";
+    private static final String ADDRESS = "127.0.0.1";
     static final String PODS_BY_UID = "uid";
 
     private static final int KUBELET_PORT = 10250;
     private static final int MAX_PODS = 110;
 
     private final String name;
-    private final String podCidr;
+    private final List<String> podCidrs;
+    private final List<String> addresses;
     private final SimulationContext context;
     private final Store<Node> nodes;
     private final Store<Pod> pods;
@@ -36,19 +38,21 @@ final class SimulatedNode implements NodeSource {
     SimulatedNode(
             String name,
             Map<String, String> labels,
-            String podCidr,
+            List<String> podCidrs,
+            ClusterIpFamily family,
             Store<Node> nodes,
             Store<Pod> pods,
             SimulationContext context) {
         this.name = name;
-        this.podCidr = podCidr;
+        this.podCidrs = podCidrs;
+        this.addresses = family.select(ADDRESS, "::1");
         this.nodes = nodes;
         this.pods = pods;
         this.context = context;
         var settings =
                 new NodeSettings(
                         name,
-                        ADDRESS,
+                        addresses,
                         ADDRESS,
                         KUBELET_PORT,
                         labels,
@@ -61,7 +65,7 @@ final class SimulatedNode implements NodeSource {
     }
 
     void register(boolean withPodCidr) {
-        reporter.register(withPodCidr ? podCidr : null);
+        reporter.register(withPodCidr ? podCidrs : List.of());
     }
 
     void sendHeartbeat() {
@@ -78,7 +82,9 @@ final class SimulatedNode implements NodeSource {
 
     synchronized SimulatedKubelet kubelet() {
         if (kubelet == null) {
-            kubelet = new SimulatedKubelet(name, podCidr, this, this::pod, this::pods, context);
+            kubelet =
+                    new SimulatedKubelet(
+                            name, podCidrs, addresses, this, this::pod, this::pods, context);
             if (connected) {
                 kubelet.start();
             }

@@ -7,6 +7,8 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -28,6 +30,9 @@ public final class SimulatedNodes implements AutoCloseable {
     /** The range from which each node takes a /24 for its Pods. */
     public static final String POD_RANGE = "10.244.0.0/14";
 
+    /** The range from which each node takes a /64 for its Pods. */
+    public static final String IPV6_POD_RANGE = "fd00:10:244::/54";
+
     public static final int MAX_NODES = 1024;
 
     /** The resources that a Pod may have to wait for. */
@@ -47,6 +52,7 @@ public final class SimulatedNodes implements AutoCloseable {
     public SimulatedNodes(
             List<String> names,
             Map<String, String> labels,
+            ClusterIpFamily family,
             SharedInformers informers,
             SimulationContext context) {
         if (names.size() > MAX_NODES) {
@@ -65,8 +71,13 @@ public final class SimulatedNodes implements AutoCloseable {
                         .store();
         var objects = informers.of(Node.class).store();
         for (var name : names) {
-            var podCidr = "10." + (244 + nodes.size() / 256) + "." + nodes.size() % 256 + ".0/24";
-            nodes.put(name, new SimulatedNode(name, labels, podCidr, objects, pods, context));
+            var podCidrs =
+                    family.select(
+                            IpPrefix.parse(POD_RANGE).subnet(24, nodes.size()).toString(),
+                            IpPrefix.parse(IPV6_POD_RANGE).subnet(64, nodes.size()).toString());
+            nodes.put(
+                    name,
+                    new SimulatedNode(name, labels, podCidrs, family, objects, pods, context));
         }
     }
 

@@ -52,6 +52,7 @@ import java.util.function.Supplier;
 record SimulatedPodWorkersFactory(
         SimulationContext context,
         NodeSource node,
+        List<String> addresses,
         Supplier<List<Pod>> pods,
         ContainerSimulator simulator,
         ContainerRuntime runtime,
@@ -87,7 +88,7 @@ record SimulatedPodWorkersFactory(
                                 evictionState,
                                 PodTracer.OFF,
                                 latency -> {},
-                                SimulatedNode.ADDRESS,
+                                addresses,
                                 context.clock()),
                         threads);
         cache.onChange(workers::wake);
@@ -118,7 +119,7 @@ record SimulatedPodWorkersFactory(
                 PodCgroups.NONE,
                 events,
                 () -> PodNetworkRules.NONE,
-                SimulatedNode.ADDRESS,
+                addresses.getFirst(),
                 new SandboxSpecFactory(
                         new ApiRuntimeClassResolver(context.client()), null, "cluster.local"),
                 context.clock());
@@ -141,6 +142,6 @@ record SimulatedPodWorkersFactory(
                 new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES, true)),
                 hooks,
                 events,
-                SimulatedNode.ADDRESS);
+                addresses.getFirst());
     }
 }

@@ -14,6 +14,10 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /** Generates the status of a Pod. */
 public final class PodStatusGenerator {
 
@@ -35,8 +39,8 @@ public final class PodStatusGenerator {
                 new PodStatusBuilder()
                         .withPhase(phase)
                         .withConditions(new PodConditionGenerator(input, phase).of(inits, mains))
-                        .withHostIP(input.hostIp())
-                        .withHostIPs(new HostIP(input.hostIp()))
+                        .withHostIP(input.hostIps().getFirst())
+                        .withHostIPs(input.hostIps().stream().map(HostIP::new).toList())
                         .withStartTime(
                                 StatusTimestampFormatter.seconds(
                                         start == null ? view.now() : start))
@@ -47,7 +51,7 @@ public final class PodStatusGenerator {
                         .withQosClass(qosClass(pod))
                         .withObservedGeneration(pod.getMetadata().getGeneration());
         keepClaims(status, pod.getStatus());
-        addIp(status, ip(input));
+        addIps(status, ips(input));
         var enforced = view.resizing().podResources();
         if (enforced != null) {
             status.withResources(enforced.requirements())
@@ -72,23 +76,30 @@ public final class PodStatusGenerator {
         return status.getPhase() != null && PodPhaseCalculator.isTerminal(status.getPhase());
     }
 
-    private static void addIp(PodStatusBuilder status, @Nullable String ip) {
-        if (ip != null) {
-            status.withPodIP(ip).withPodIPs(new PodIP(ip));
+    private static void addIps(PodStatusBuilder status, List<String> ips) {
+        if (!ips.isEmpty()) {
+            status.withPodIP(ips.getFirst()).withPodIPs(ips.stream().map(PodIP::new).toList());
         }
     }
 
-    /** Returns the Pod IP. A terminated Pod keeps its last reported IP. */
-    private static @Nullable String ip(PodStatusInput input) {
+    /** Returns the Pod IPs. A terminated Pod keeps those that were last reported. */
+    private static List<String> ips(PodStatusInput input) {
         var pod = input.view().pod();
         if (PodAccessors.usesHostNetwork(pod)) {
-            return input.hostIp();
+            return input.hostIps();
         }
         var sandbox = input.view().observed().latestSandbox();
         if (sandbox != null && sandbox.ip() != null) {
-            return sandbox.ip();
+            return Stream.of(sandbox.ip(), sandbox.secondaryIp()).filter(Objects::nonNull).toList();
         }
-        return pod.getStatus() == null ? null : pod.getStatus().getPodIP();
+        var old = pod.getStatus();
+        if (old == null || old.getPodIP() == null) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of(old.getPodIP()),
+                        old.getPodIPs().stream().skip(1).map(PodIP::getIp))
+                .toList();
     }
 
     private static void addReason(PodStatusBuilder status, PodStatusInput input, String phase) {

@@ -6,6 +6,7 @@ import dev.kaptan.agent.plan.PodSnapshot;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,14 +14,14 @@ import java.util.Map;
  *
  * @param plan what the agent does next
  * @param messages termination messages by container ID
- * @param hostIp the node's address
+ * @param hostIps the node's address in each IP family, the primary one first
  * @param runtimeName the scheme of container IDs
  */
 public record PodStatusInput(
         PodSnapshot view,
         PodPlan plan,
         Map<String, String> messages,
-        String hostIp,
+        List<String> hostIps,
         String runtimeName) {
 
     public PodStatusInput {

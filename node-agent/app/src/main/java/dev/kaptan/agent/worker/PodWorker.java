@@ -336,7 +336,8 @@ final class PodWorker implements Runnable {
             context.prober().stop(uid);
             return;
         }
-        var address = PodAccessors.address(pod, observed.latestSandbox(), context.hostIp());
+        var address =
+                PodAccessors.address(pod, observed.latestSandbox(), context.hostIps().getFirst());
         context.prober().syncWorkers(pod, observed, address);
     }
 
@@ -347,7 +348,7 @@ final class PodWorker implements Runnable {
                                 view,
                                 plan,
                                 workerState.messages(),
-                                context.hostIp(),
+                                context.hostIps(),
                                 context.runtime().runtimeName()));
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
             // Release the devices first: once the Pod is reported as terminated, other Pods may get

@@ -5,13 +5,14 @@ import dev.kaptan.client.trace.PodTracer;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * The dependencies shared by all Pod workers.
  *
  * @param onPodStarted receives each Pod's startup latency, measured from when it was first seen
- * @param hostIp the node's address
+ * @param hostIps the node's address in each IP family, the primary one first
  */
 public record PodWorkerContext(
         PodSource pods,
@@ -26,5 +27,5 @@ public record PodWorkerContext(
         NodeEvictionState evictionState,
         PodTracer trace,
         Consumer<Duration> onPodStarted,
-        String hostIp,
+        List<String> hostIps,
         InstantSource clock) {}

@@ -56,7 +56,7 @@ class NodeObjectFactoryTest {
         return new NodeObjectFactory(
                 new NodeSettings(
                         "n",
-                        "127.0.0.1",
+                        List.of("127.0.0.1"),
                         "127.0.0.1",
                         10250,
                         Map.of(),
@@ -83,7 +83,7 @@ class NodeObjectFactoryTest {
                 new NodeObjectFactory(
                         new NodeSettings(
                                 "n",
-                                "10.244.0.1",
+                                List.of("10.244.0.1"),
                                 "127.0.0.2",
                                 10250,
                                 Map.of(),
@@ -106,7 +106,14 @@ class NodeObjectFactoryTest {
         var reservation = new NodeReservation(null, capacity -> 100 << 20);
         var settings =
                 new NodeSettings(
-                        "n", "127.0.0.1", "127.0.0.1", 10250, Map.of(), 110, 2, reservation);
+                        "n",
+                        List.of("127.0.0.1"),
+                        "127.0.0.1",
+                        10250,
+                        Map.of(),
+                        110,
+                        2,
+                        reservation);
 
         var status = new NodeObjectFactory(settings, () -> 37).status(facts(null), List.of(), NOW);
 

@@ -45,7 +45,11 @@ class RestartRulesTest {
 
         return PodStatusGenerator.of(
                 new PodStatusInput(
-                        view, PodActionPlanner.plan(view), Map.of(), "10.0.0.1", "docker"));
+                        view,
+                        PodActionPlanner.plan(view),
+                        Map.of(),
+                        List.of("10.0.0.1"),
+                        "docker"));
     }
 
     @Test

@@ -33,7 +33,11 @@ class PodStatusGeneratorTest {
         var view = podRuntime.view();
         return PodStatusGenerator.of(
                 new PodStatusInput(
-                        view, PodActionPlanner.plan(view), Map.of(), "192.168.0.1", "containerd"));
+                        view,
+                        PodActionPlanner.plan(view),
+                        Map.of(),
+                        List.of("192.168.0.1"),
+                        "containerd"));
     }
 
     private static PodCondition condition(PodStatus status, String type) {

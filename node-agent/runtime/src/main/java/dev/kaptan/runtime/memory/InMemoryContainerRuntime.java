@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.CgroupCounters;
 import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
@@ -154,7 +153,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public void updatePodCidr(String podCidr) {
         try {
-            sandboxes.setPodCidr(Ipv4Cidr.parseSubnet(podCidr));
+            sandboxes.setPodCidrs(podCidr);
         } catch (IllegalArgumentException e) {
             throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }

@@ -1,5 +1,9 @@
 package dev.kaptan.runtime.memory;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -11,11 +15,13 @@ import dev.kaptan.runtime.address.AddressPool;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Stores simulated sandboxes, whose addresses are not routable. */
 final class InMemorySandboxStore {
@@ -23,7 +29,21 @@ final class InMemorySandboxStore {
     private final Map<String, Sandbox> sandboxes = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
 
-    void setPodCidr(Ipv4Cidr range) {
+    private final Map<String, Ipv4Address> leases = new ConcurrentHashMap<>();
+    private volatile List<IpPrefix> ranges = List.of();
+
+    /**
+     * A sandbox has the same offset in each range, so one pool serves all families.
+     *
+     * @param podCidrs one range, or one of each family with a comma between them
+     */
+    void setPodCidrs(String podCidrs) {
+        var ipv4 =
+                Stream.of(podCidrs.split(","))
+                        .filter(each -> IpFamily.of(each) == IpFamily.IPV4)
+                        .findFirst();
+        var range = Ipv4Cidr.parseSubnet(ipv4.orElse("0.0.0.0/24"));
+        ranges = IpPrefix.parseOnePerFamily(podCidrs);
         pool.updateAndGet(now ->
                 now != null && now.range().equals(range) ? now : AddressPool.of(range, Set.of()));
     }
@@ -37,9 +57,24 @@ final class InMemorySandboxStore {
     }
 
     void run(String id, SandboxSpec spec, Instant now) {
-        String address = spec.hostNetwork() ? null : allocateAddress().toString();
+        var ips = new ArrayList<String>();
+        if (!spec.hostNetwork()) {
+            Ipv4Address lease = allocateAddress();
+            leases.put(id, lease);
+            long offset = lease.number() - requireNonNull(pool.get()).range().first().number();
+            ranges.forEach(range -> ips.add(range.at(offset).toString()));
+        }
         sandboxes.put(
-                id, new Sandbox(id, spec.pod(), spec.attempt(), true, address, spec.labels(), now));
+                id,
+                new Sandbox(
+                        id,
+                        spec.pod(),
+                        spec.attempt(),
+                        true,
+                        ips.isEmpty() ? null : ips.getFirst(),
+                        ips.size() < 2 ? null : ips.getLast(),
+                        spec.labels(),
+                        now));
     }
 
     private Ipv4Address allocateAddress() {
@@ -51,7 +86,7 @@ final class InMemorySandboxStore {
             Ipv4Address address = now.next();
             if (address == null) {
                 throw ContainerRuntimeException.of(
-                        Kind.NETWORK, "no free pod address is left in " + now.range());
+                        Kind.NETWORK, "no free pod address is left in " + ranges.getFirst());
             }
             if (pool.compareAndSet(now, now.reserved(address))) {
                 return address;
@@ -67,9 +102,8 @@ final class InMemorySandboxStore {
             return false;
         }
         boolean stopped = sandboxes.replace(id, before, after);
-        String address = before.ip();
-        if (stopped && address != null) {
-            Ipv4Address free = Ipv4Address.parse(address);
+        Ipv4Address free = stopped ? leases.remove(id) : null;
+        if (free != null) {
             pool.updateAndGet(now -> now == null ? null : now.released(free));
         }
         return stopped;

@@ -8,6 +8,7 @@ import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.DelayScheduler;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -60,6 +61,7 @@ public final class BenchmarkNodes implements AutoCloseable {
                 new SimulatedNodes(
                         names(count),
                         Map.of(LABEL, "true"),
+                        ClusterIpFamily.IPV4,
                         informers,
                         new SimulationContext(
                                 client,

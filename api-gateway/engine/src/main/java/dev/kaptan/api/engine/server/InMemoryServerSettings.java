@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
@@ -31,13 +32,15 @@ public record InMemoryServerSettings(
         Auditor auditor,
         AggregationConfig extensions) {
 
+    private static final String SERVICE_RANGE = "10.96.0.0/16";
+
     /** Returns settings with the default Service CIDR and admission plugins. */
     public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
         return new InMemoryServerSettings(
                 clock,
                 port,
                 rbac,
-                "10.96.0.0/16",
+                SERVICE_RANGE,
                 AdmissionConfig.BUILT_IN,
                 null,
                 ServedApis.all(KubernetesRelease.DEFAULT),
@@ -64,6 +67,11 @@ public record InMemoryServerSettings(
                 plugins,
                 auditor,
                 extensions);
+    }
+
+    /** Returns these settings with the default Service ranges of other IP families. */
+    public InMemoryServerSettings with(ClusterIpFamily family) {
+        return withServiceCidr(family.join(SERVICE_RANGE, ClusterIpFamily.IPV6_SERVICE_RANGE));
     }
 
     /** Returns these settings with another Service range, or one of each IP family. */

@@ -18,7 +18,8 @@ import java.util.Map;
  *
  * @param nodeName name that the node registers with; a lower-case DNS name
  * @param nodeAddress address at which Pods and other clients reach the node; defaults to the
- *     address of {@code listen}
+ *     address of {@code listen}. A simulated node may have one of each IP family, with a comma
+ *     between them
  * @param dataDir directory for Pod volumes and files; must be visible to the container engine at
  *     the same path
  * @param dockerHost Docker endpoint: {@code unix:///path} or {@code tcp://host:port}
@@ -131,6 +132,10 @@ public record AgentProperties(
                 "reserved-memory",
                 reservedMemory == null || !reservedMemory.isNegative(),
                 "a size, such as 2GB");
+        require(
+                "node-address",
+                simulated || nodeAddress == null || !nodeAddress.contains(","),
+                "one address");
         require("pod-pids-limit", podPidsLimit >= 0, "a positive number, or 0 for no limit");
         require("max-pods", maxPods > 0, "a positive number");
         require("nodes-on-engine", nodesOnEngine > 0, "a positive number");
@@ -178,6 +183,11 @@ public record AgentProperties(
 
     /** Returns the address at which clients reach the node. */
     public String address() {
-        return nodeAddress == null ? listenHost() : nodeAddress;
+        return addresses().getFirst();
+    }
+
+    /** Returns the node's address in each IP family, the primary one first. */
+    public List<String> addresses() {
+        return nodeAddress == null ? List.of(listenHost()) : List.of(nodeAddress.split(","));
     }
 }
