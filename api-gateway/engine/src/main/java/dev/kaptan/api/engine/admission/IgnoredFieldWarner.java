@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.admission;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.release.IgnoredFields;
+import dev.kaptan.api.model.validation.IgnoredFields;
 import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;

@@ -62,7 +62,7 @@ class KindsDocTest {
             return UnsupportedApiList.parse(
                     Files.readAllLines(
                             Path.of(
-                                    "src/main/resources/dev/kaptan/api/model/release/left-out.txt")));
+                                    "src/main/resources/dev/kaptan/api/model/validation/left-out.txt")));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -1,7 +1,6 @@
-package dev.kaptan.api.model.release;
+package dev.kaptan.api.model.validation;
 
 import dev.kaptan.api.model.schema.Schema;
-import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
