@@ -86,3 +86,9 @@ scenarios:
   - create selectorless web
   - create endpoints web
   - delete service web
+  takes the address of a Pod by its family:
+  - create service web
+  - create pod a
+  - ready pod a: {podIP: "fd00:1::1", podIPs: [{ip: "fd00:1::1"}, {ip: 10.1.0.1}]}
+  - create pod b
+  - ready pod b: {podIP: "fd00:1::2"}
