@@ -147,7 +147,8 @@ final class ClusterRunner implements AutoCloseable {
                     new PortPublisher(
                             openAdminClient(),
                             engine,
-                            options.features().components().runs(BuiltInComponent.SERVICELB.key()));
+                            options.features().components().runs(BuiltInComponent.SERVICELB.key()),
+                            options.services().loadBalancerRange());
         }
     }
 

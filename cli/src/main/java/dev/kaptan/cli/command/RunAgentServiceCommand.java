@@ -6,6 +6,7 @@ import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.process.ContainerEngineStarter;
@@ -76,6 +77,6 @@ final class RunAgentServiceCommand implements Callable<Integer> {
         }
         var credentials = new Credentials.Kubeconfig(publisherKubeconfig, server.toString());
         var client = KubernetesClientFactory.open(credentials, "port-publisher");
-        return new PortPublisher(client, engine, true);
+        return new PortPublisher(client, engine, true, ServiceNetwork.DEFAULT.loadBalancerRange());
     }
 }

@@ -57,7 +57,10 @@ final class LoadBalancerIpAllocator {
         if (!needsAddress(service)) {
             return current == null ? new Allocation.NoChange() : new Allocation.Release();
         }
-        if (current == null && !ingress(service).isEmpty()) {
+        // A backup of a cluster in a container has the loopback address, at which it published the
+        // ports.
+        if (current == null
+                && !ingress(service).stream().allMatch(each -> "127.0.0.1".equals(each.getIp()))) {
             var other = ingress(service).getFirst();
             return new Allocation.Yield(
                     String.valueOf(other.getIp() == null ? other.getHostname() : other.getIp()));

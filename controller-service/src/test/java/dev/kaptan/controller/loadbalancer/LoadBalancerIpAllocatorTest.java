@@ -67,6 +67,14 @@ class LoadBalancerIpAllocatorTest {
     }
 
     @Test
+    void yieldsToAnyOtherAddressButLoopback() {
+        assertThat(plan(service("a", "LoadBalancer", "192.0.2.1")))
+                .isEqualTo(new Allocation.Yield("192.0.2.1"));
+        assertThat(plan(service("a", "LoadBalancer", "127.0.0.1")))
+                .isEqualTo(new Allocation.Assign("10.97.0.1"));
+    }
+
+    @Test
     void ignoresServicesOfOtherControllers() {
         var foreign = service("a", "LoadBalancer", "10.97.0.1");
         foreign.getSpec().setLoadBalancerClass("example.com/metal");

@@ -109,7 +109,7 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
     }
 
     /** Returns the range for Services of type LoadBalancer. */
-    Ipv4Cidr loadBalancerRange() {
+    public Ipv4Cidr loadBalancerRange() {
         return Ipv4Cidr.subnet(
                 new Ipv4Address(services.first().bits() ^ services.size()), services.prefix());
     }

@@ -1,5 +1,9 @@
 package dev.kaptan.standalone.publish;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 
@@ -12,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -89,6 +94,16 @@ record PortPlanner(boolean loadBalancers) {
         return loadBalancers
                 && "LoadBalancer".equals(service.getSpec().getType())
                 && service.getSpec().getLoadBalancerClass() == null;
+    }
+
+    /** Returns whether a Service's status has an address that no part of Kaptan assigns. */
+    static boolean hasAddressOfAnother(Service service, Ipv4Cidr ownRange) {
+        return service.getStatus().getLoadBalancer().getIngress().stream()
+                .map(each -> Objects.requireNonNullElse(each.getIp(), ""))
+                .anyMatch(ip ->
+                        !ip.equals(ForwarderContainers.HOST_ADDRESS)
+                                && !(IpAddress.isIpv4(ip)
+                                        && ownRange.contains(Ipv4Address.parse(ip))));
     }
 
     List<PortForward> forwardsOf(Service service) {

@@ -7,6 +7,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.OuterEngine;
@@ -48,6 +49,7 @@ public final class PortPublisher implements AutoCloseable {
     private final KubernetesClient client;
     private final OuterEngine engine;
     private final PortPlanner planner;
+    private final Ipv4Cidr ownRange;
     private final ObjectIsolation<HasMetadata> isolation;
     private final EventRecorder events;
     private final SharedInformers informers;
@@ -62,8 +64,12 @@ public final class PortPublisher implements AutoCloseable {
      * @param client closed with the publisher
      * @param dockerHost the engine that runs this container
      * @param loadBalancers false if another controller manages LoadBalancer Services
+     * @param ownRange where the built-in load balancer, which a restored cluster may have had,
+     *     assigns addresses
      */
-    public PortPublisher(KubernetesClient client, String dockerHost, boolean loadBalancers) {
+    public PortPublisher(
+            KubernetesClient client, String dockerHost, boolean loadBalancers, Ipv4Cidr ownRange) {
+        this.ownRange = ownRange;
         this.client = client;
         engine = new OuterEngine(dockerHost);
         planner = new PortPlanner(loadBalancers);
@@ -163,6 +169,15 @@ public final class PortPublisher implements AutoCloseable {
         var current = service.getStatus().getLoadBalancer().getIngress();
         if (!planner.isLoadBalancerOf(service)) {
             return true; // the API server clears the status when the type changes
+        }
+        if (PortPlanner.hasAddressOfAnother(service, ownRange)) {
+            events.warning(
+                    service,
+                    "OtherLoadBalancer",
+                    "Another controller has assigned an address, so Kaptan leaves this Service's"
+                            + " status to it. Turn the built-in load balancer off with --disable"
+                            + " servicelb");
+            return true;
         }
         var desired = ingress(planner.forwardsOf(service), published);
         if (desired.equals(current)) {

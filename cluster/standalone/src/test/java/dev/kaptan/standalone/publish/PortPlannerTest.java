@@ -2,12 +2,16 @@ package dev.kaptan.standalone.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Set;
@@ -112,5 +116,22 @@ class PortPlannerTest {
         assertThat(planner.plan(List.of(service(1, "NodePort", port("SCTP", 9, 30009))), Set.of()))
                 .extracting(PortPlanner.Claim::refusal)
                 .containsExactly("only TCP and UDP are supported");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, false", "10.97.0.1, false", "192.0.2.240, true", ", true"})
+    void recognizesTheAddressOfAnotherLoadBalancer(String ip, boolean expected) {
+        var service =
+                new ServiceBuilder()
+                        .withNewStatus()
+                        .withNewLoadBalancer()
+                        .addNewIngress()
+                        .withIp(ip)
+                        .endIngress()
+                        .endLoadBalancer()
+                        .endStatus()
+                        .build();
+        assertThat(PortPlanner.hasAddressOfAnother(service, Ipv4Cidr.parse("10.97.0.0/16")))
+                .isEqualTo(expected);
     }
 }
