@@ -18,7 +18,7 @@ public record ResolvedRouteRule(
         HTTPRouteRule rule,
         @Nullable GatewayProblem problem,
         List<ResolvedBackend> backends,
-        List<ResolvedMirror> mirrors) {
+        List<ResolvedShadow> mirrors) {
 
     public ResolvedRouteRule {
         mirrors = List.copyOf(mirrors);
@@ -27,7 +27,7 @@ public record ResolvedRouteRule(
 
     /** Returns the backends, and those of the mirrors. */
     public Stream<ResolvedBackend> allBackends() {
-        return Stream.concat(backends.stream(), mirrors.stream().map(ResolvedMirror::backend));
+        return Stream.concat(backends.stream(), mirrors.stream().map(ResolvedShadow::backend));
     }
 
     /**

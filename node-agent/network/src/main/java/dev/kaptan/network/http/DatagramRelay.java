@@ -48,6 +48,7 @@ final class DatagramRelay extends SimpleChannelInboundHandler<DatagramPacket> {
             new LinkedHashMap<>(16, 0.75f, true);
 
     DatagramRelay(Channel socket, ProxyContext context, StreamRouter router) {
+        super(DatagramPacket.class);
         this.socket = socket;
         this.context = context;
         this.router = router;
@@ -126,6 +127,7 @@ final class DatagramRelay extends SimpleChannelInboundHandler<DatagramPacket> {
         private long lastUsed = System.nanoTime();
 
         Flow(InetSocketAddress client, ServiceBackend backend, BackendEndpoint endpoint) {
+            super(DatagramPacket.class);
             this.client = client;
             this.backend = backend;
             this.endpoint = endpoint;

@@ -58,7 +58,7 @@ record ExternalAuth(
         }
         var url = annotations.essential("auth-url", text -> AuthUrl.parse(text, ingress, owners));
         var method =
-                annotations.essential(
+                annotations.essentialUnlessEmpty(
                         "auth-method", text -> NginxAnnotations.require(METHOD, text));
         var parameter = annotations.text("auth-signin-redirect-param", PARAMETER, "rd");
         var signIn = annotations.optional("auth-signin", text -> signIn(text, parameter));

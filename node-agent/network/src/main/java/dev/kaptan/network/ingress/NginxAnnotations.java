@@ -62,6 +62,12 @@ final class NginxAnnotations {
         }
     }
 
+    /** Like {@link #essential}, but an empty value, which charts often render, counts as none. */
+    <T> @Nullable T essentialUnlessEmpty(String name, Function<String, T> parser) {
+        unread.computeIfPresent(PREFIX + name, (_, value) -> value.isBlank() ? null : value);
+        return essential(name, parser);
+    }
+
     /** Like {@link #setting}, but without a default. */
     <T> @Nullable T optional(String name, Function<String, T> parser) {
         return setting(name, parser.andThen(Optional::of), Optional.<T>empty()).orElse(null);

@@ -61,7 +61,8 @@ record RateLimits(
     }
 
     private static int limit(NginxAnnotations annotations, String name) {
-        return requireNonNullElse(annotations.essential(name, NginxAnnotations::parseCount), 0);
+        return requireNonNullElse(
+                annotations.essentialUnlessEmpty(name, NginxAnnotations::parseCount), 0);
     }
 
     RoutingDecision guard(

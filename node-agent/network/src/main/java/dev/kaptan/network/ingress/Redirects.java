@@ -27,8 +27,8 @@ record Redirects(
     private static final String ORIGIN = "$scheme://$http_host";
 
     static Redirects of(NginxAnnotations annotations) {
-        var permanent = annotations.essential("permanent-redirect", Redirects::url);
-        var temporal = annotations.essential("temporal-redirect", Redirects::url);
+        var permanent = annotations.essentialUnlessEmpty("permanent-redirect", Redirects::url);
+        var temporal = annotations.essentialUnlessEmpty("temporal-redirect", Redirects::url);
         var permanentStatus = annotations.text("permanent-redirect-code", STATUS, "301");
         var temporalStatus = annotations.text("temporal-redirect-code", STATUS, "302");
         var appRoot =

@@ -263,11 +263,14 @@ class NginxTrafficTest {
 
     @ParameterizedTest
     @CsvSource({
-        "app-root=/app, h:81/?q, 302 http://h:81/app", "app-root=/app, h/app, web",
+        "app-root=/app, h:81/?q, 302 http://h:81/app",
+        "app-root=/app, h/app, web",
+        "permanent-redirect=, h/app, web",
+        "limit-rps=, h/app, web",
         "permanent-redirect=https://new$request_uri, h/app/a?q, 301 https://new/app/a?q",
-                "temporal-redirect=https://new, h/app, 302 https://new",
+        "temporal-redirect=https://new, h/app, 302 https://new",
         "from-to-www-redirect=true, www.h:81/a?q, 308 http://h:81/a?q",
-                "from-to-www-redirect=false, www.h/a, 404"
+        "from-to-www-redirect=false, www.h/a, 404"
     })
     void redirects(String annotation, String url, String expected) throws Exception {
         proxy.add("web", "h/app", annotation);

@@ -5,11 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPBackendRefBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRequestMirrorFilter;
 
-/** A RequestMirror filter, which copies {@code numerator} of {@code denominator} requests. */
-public record ResolvedMirror(ResolvedBackend backend, int numerator, int denominator) {
+/**
+ * The shadow traffic of a RequestMirror filter: {@code numerator} of {@code denominator} requests.
+ */
+public record ResolvedShadow(ResolvedBackend backend, int numerator, int denominator) {
     private static final int PERCENT = 100;
 
-    static ResolvedMirror of(
+    static ResolvedShadow of(
             HTTPRequestMirrorFilter filter,
             GatewayRoute route,
             GatewayReferenceResolver references) {
@@ -27,9 +29,9 @@ public record ResolvedMirror(ResolvedBackend backend, int numerator, int denomin
                         references);
         var fraction = filter.getFraction();
         return fraction == null
-                ? new ResolvedMirror(
+                ? new ResolvedShadow(
                         backend, requireNonNullElse(filter.getPercent(), PERCENT), PERCENT)
-                : new ResolvedMirror(
+                : new ResolvedShadow(
                         backend,
                         fraction.getNumerator(),
                         Math.max(1, requireNonNullElse(fraction.getDenominator(), PERCENT)));
