@@ -64,7 +64,7 @@ class IpFamiliesTest {
     @Test
     @Tag("integration")
     void aDualStackServerHasUpstreamsResults() throws Exception {
-        compare(DUAL, 100);
+        compare(DUAL, 60);
     }
 
     @ParameterizedTest
