@@ -114,7 +114,7 @@ final class GatewayServiceFactory {
 
     /**
      * Returns the Service's load balancer IP; null if it has none or the Gateway now requests
-     * another.
+     * another, or several.
      */
     static @Nullable String assignedAddress(Gateway gateway, @Nullable Service service) {
         var status = service == null ? null : service.getStatus();
@@ -127,12 +127,16 @@ final class GatewayServiceFactory {
                 .map(LoadBalancerIngress::getIp)
                 .filter(Objects::nonNull)
                 .filter(ip -> desired == null || desired.equals(ip))
+                .filter(ip -> gateway.getSpec().getAddresses().size() <= 1)
                 .findFirst()
                 .orElse(null);
     }
 
     /** Returns why a Gateway has no address. */
     static GatewayProblem missingAddressProblem(Gateway gateway) {
+        if (gateway.getSpec().getAddresses().size() > 1) {
+            return new GatewayProblem("AddressNotUsable", "a Gateway can have only one address");
+        }
         var desired = requestedAddress(gateway);
         var key = GatewayServiceMetadata.keyOf(gateway);
         return desired == null

@@ -321,6 +321,24 @@ class GatewayConformanceTest {
     }
 
     @Test
+    void aGatewayWithTwoAddressesIsAcceptedButNotProgrammed() {
+        var gateway =
+                (Gateway)
+                        create(
+                                "Gateway",
+                                "gatewayClassName: kaptan, listeners: [{name: l, port: 80,"
+                                    + " protocol: HTTP}], addresses: [{value: 10.97.0.8}, {value:"
+                                    + " 10.97.0.9}]");
+        await(
+                cluster,
+                () ->
+                        cluster.client.resource(gateway).get().getStatus().getConditions().stream()
+                                .map(each -> each.getReason())
+                                .toList(),
+                List.of("Accepted", "AddressNotUsable")::equals);
+    }
+
+    @Test
     void theServiceHasAPortForEachProtocol() {
         var service = cluster.client.services().inNamespace("default").withName("gateway-g");
         await(cluster, service::get, Objects::nonNull);

@@ -150,14 +150,13 @@ public record ResolvedGateway(
         }
         var addresses = spec.getAddresses();
         boolean usable =
-                addresses.size() <= 1
-                        && addresses.stream()
-                                .allMatch(each ->
-                                        requireNonNullElse(each.getType(), "IPAddress")
-                                                .equals("IPAddress"));
+                addresses.stream()
+                        .allMatch(each ->
+                                requireNonNullElse(each.getType(), "IPAddress")
+                                        .equals("IPAddress"));
         return usable
                 ? null
                 : new GatewayProblem(
-                        "UnsupportedAddress", "only one address of type IPAddress is supported");
+                        "UnsupportedAddress", "only addresses of type IPAddress are supported");
     }
 }
