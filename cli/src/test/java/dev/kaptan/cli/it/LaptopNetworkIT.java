@@ -65,39 +65,39 @@ class LaptopNetworkIT {
     private static final String LISTENERS =
             """
             # The API server and the kubelet API: client certificates or tokens.
-            java tcp 127.0.0.1 6443: https 403
-            java tcp bridge 6443: https 403
-            java tcp 127.0.0.1 10250: https 401
-            java tcp bridge 10250: https 401
+            kaptan tcp 127.0.0.1 6443: https 403
+            kaptan tcp bridge 6443: https 403
+            kaptan tcp 127.0.0.1 10250: https 401
+            kaptan tcp bridge 10250: https 401
             # The store: the handshake needs a client certificate.
-            java tcp 127.0.0.1 2379: no response
+            kaptan tcp 127.0.0.1 2379: no response
             # The controllers and the scheduler: tokens.
-            java tcp 127.0.0.1 10257: http 401
-            java tcp 127.0.0.1 10259: http 401
+            kaptan tcp 127.0.0.1 10257: http 401
+            kaptan tcp 127.0.0.1 10259: http 401
             # CRI streaming: a random URL for each stream.
             containerd tcp 127.0.0.1 ephemeral: http 404
             # The health checks of the Ingress's and the Gateway's Services: public.
-            java tcp 127.0.0.1 node port: http 200
-            java tcp bridge node port: http 200
-            java tcp 127.0.0.1 node port: http 200
-            java tcp bridge node port: http 200
+            kaptan tcp 127.0.0.1 node port: http 200
+            kaptan tcp bridge node port: http 200
+            kaptan tcp 127.0.0.1 node port: http 200
+            kaptan tcp bridge node port: http 200
             # The Ingress proxy, with HTTP and HTTPS: the user's routes.
-            java tcp 127.0.0.1 ephemeral: http 404
-            java tcp bridge ephemeral: http 404
-            java tcp 127.0.0.1 ephemeral: no response
-            java tcp bridge ephemeral: no response
+            kaptan tcp 127.0.0.1 ephemeral: http 404
+            kaptan tcp bridge ephemeral: http 404
+            kaptan tcp 127.0.0.1 ephemeral: no response
+            kaptan tcp bridge ephemeral: no response
             # The Gateway's two listeners: the user's routes.
-            java tcp 127.0.0.1 ephemeral: http 200
-            java tcp bridge ephemeral: http 200
-            java tcp 127.0.0.1 ephemeral: no response
-            java tcp bridge ephemeral: no response
+            kaptan tcp 127.0.0.1 ephemeral: http 200
+            kaptan tcp bridge ephemeral: http 200
+            kaptan tcp 127.0.0.1 ephemeral: no response
+            kaptan tcp bridge ephemeral: no response
             # Cluster DNS: public.
-            java tcp 127.0.0.1 ephemeral: no response
-            java tcp bridge ephemeral: no response
-            java udp 127.0.0.1 ephemeral: -
-            java udp bridge ephemeral: -
+            kaptan tcp 127.0.0.1 ephemeral: no response
+            kaptan tcp bridge ephemeral: no response
+            kaptan udp 127.0.0.1 ephemeral: -
+            kaptan udp bridge ephemeral: -
             # The probe of the nftables table, which only sends.
-            java udp 127.0.0.1 ephemeral: -
+            kaptan udp 127.0.0.1 ephemeral: -
             """;
 
     @TempDir static Path scratch;
@@ -259,7 +259,7 @@ class LaptopNetworkIT {
         var address = socket.substring(0, socket.lastIndexOf(':')).replace(BRIDGE, "bridge");
         return "%s %s %s %s: %s"
                 .formatted(
-                        columns[6].split("\"")[1],
+                        columns[6].split("\"")[1].replace("java", "kaptan"),
                         columns[0],
                         address,
                         shownPort,

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +14,12 @@ import java.util.stream.Stream;
  */
 public final class VmNameResolverProvider extends InetAddressResolverProvider {
 
-    private static final String VM_MANAGEMENT = "sun.management.VMManagementImpl";
+    /** The classes that build the name, on the JVM and in the native executable. */
+    private static final Set<String> VM_MANAGEMENT =
+            Set.of(
+                    "sun.management.VMManagementImpl",
+                    "com.oracle.svm.core.jdk.management.SubstrateRuntimeMXBean");
+
     private static final int MAX_FRAMES = 8;
 
     @Override
@@ -41,7 +47,8 @@ public final class VmNameResolverProvider extends InetAddressResolverProvider {
             return StackWalker.getInstance()
                     .walk(frames ->
                             frames.limit(MAX_FRAMES)
-                                    .anyMatch(frame -> frame.getClassName().equals(VM_MANAGEMENT)));
+                                    .anyMatch(
+                                            frame -> VM_MANAGEMENT.contains(frame.getClassName())));
         }
 
         @Override
