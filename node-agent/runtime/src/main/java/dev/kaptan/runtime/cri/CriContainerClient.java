@@ -116,7 +116,7 @@ final class CriContainerClient {
                 labels.pod(),
                 labels.containerName(),
                 labels.attempt(),
-                CriImageClient.id(found.getImageId(), found.getImageRef()),
+                CriImageClient.id(found.getImageRef()),
                 labels.image(),
                 CriContainerStateConverter.of(found),
                 labels.userLabels(),

@@ -51,11 +51,6 @@ final class CriImageClient {
         return reference.matches("[0-9a-f]{64}") ? "sha256:" + reference : reference;
     }
 
-    /** Returns a container's image ID. Only containerd also has it in the reference. */
-    static String id(String imageId, String imageRef) {
-        return id(imageId.isEmpty() ? imageRef : imageId);
-    }
-
     /** CRI-O takes an ID with its {@code sha256:} prefix for a repository and a tag. */
     static ImageSpec spec(String reference) {
         var image = reference.replaceFirst("^sha256:(?=[0-9a-f]{64}$)", "");
@@ -191,7 +186,9 @@ final class CriImageClient {
                 .runtime(Kind.OTHER, cri -> cri.listContainers(everything))
                 .getContainersList()
                 .stream()
-                .map(found -> id(found.getImageId(), found.getImageRef()))
+                .map(found ->
+                        found.getImageId().isEmpty() ? found.getImageRef() : found.getImageId())
+                .map(CriImageClient::id)
                 .collect(Collectors.toSet());
     }
 

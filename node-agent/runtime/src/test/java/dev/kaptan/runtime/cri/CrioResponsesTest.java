@@ -9,9 +9,6 @@ import dev.kaptan.cri.api.Cri;
 import dev.kaptan.cri.api.RuntimeServiceGrpc;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.Image;
-import dev.kaptan.runtime.TestSpecs;
-import dev.kaptan.runtime.adapter.RuntimeLabels;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -28,8 +25,6 @@ import java.util.List;
 
 /** Replays the responses in which CRI-O 1.35 differs from containerd. */
 class CrioResponsesTest {
-
-    private static final String IMAGE_ID = "9a".repeat(32);
 
     @TempDir private Path directory;
     private FakeCriEngine engine;
@@ -49,21 +44,8 @@ class CrioResponsesTest {
         public void containerStatus(
                 Cri.ContainerStatusRequest request,
                 StreamObserver<Cri.ContainerStatusResponse> response) {
-            if (request.getContainerId().equals("gone")) {
-                var message = "container with ID starting with gone not found: ID does not exist";
-                response.onError(Status.UNKNOWN.withDescription(message).asException());
-                return;
-            }
-            var image = new Image(IMAGE_ID, List.of(), List.of(), 0, null, null);
-            var spec = TestSpecs.container(TestSpecs.pod("web"), image, List.of());
-            var status =
-                    Cri.ContainerStatus.newBuilder()
-                            .setId(request.getContainerId())
-                            .putAllLabels(RuntimeLabels.of("node", "sandbox", spec))
-                            .setImageId(IMAGE_ID)
-                            .setImageRef("busybox@sha256:" + "11".repeat(32));
-            response.onNext(Cri.ContainerStatusResponse.newBuilder().setStatus(status).build());
-            response.onCompleted();
+            var message = "container with ID starting with gone not found: ID does not exist";
+            response.onError(Status.UNKNOWN.withDescription(message).asException());
         }
     }
 
@@ -89,10 +71,5 @@ class CrioResponsesTest {
     @Test
     void aMissingContainerIsRecognizedWithoutAnErrorCode() {
         assertThat(engine.runtime().container("gone")).isNull();
-    }
-
-    @Test
-    void theImageIdIsNotTheReference() {
-        assertThat(engine.runtime().container("id").imageId()).isEqualTo("sha256:" + IMAGE_ID);
     }
 }
