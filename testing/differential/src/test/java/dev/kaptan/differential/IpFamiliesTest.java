@@ -3,7 +3,6 @@ package dev.kaptan.differential;
 import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +21,7 @@ import java.util.random.RandomGenerator;
 class IpFamiliesTest {
     private static final String SERVICES = "/api/v1/namespaces/default/services";
     private static final String DUAL = "10.96.0.0/16,fd00:10:96::/112";
+    private static final int SEQUENCES = 300;
     private static final int STEPS = 8;
 
     /**
@@ -61,25 +61,15 @@ class IpFamiliesTest {
 
     @TempDir private Path directory;
 
-    @Test
-    @Tag("integration")
-    void aDualStackServerHasUpstreamsResults() throws Exception {
-        compare(DUAL, 60);
-    }
-
     @ParameterizedTest
     @Tag("robustness")
     @ValueSource(
             strings = {DUAL, "fd00:10:96::/112,10.96.0.0/16", "10.96.0.0/16", "fd00:10:96::/112"})
     void everyServerHasUpstreamsResults(String ranges) throws Exception {
-        compare(ranges, 300);
-    }
-
-    private void compare(String ranges, int sequences) throws Exception {
         var differences = new ArrayList<Difference>();
         try (var upstream = UpstreamControlPlane.start(directory, ranges);
                 var kaptan = new KaptanControlPlane(ranges)) {
-            for (int seed = 0; seed < sequences; seed++) {
+            for (int seed = 0; seed < SEQUENCES; seed++) {
                 var random = new SplittableRandom(seed);
                 var expected = new Session(upstream.client(), seed);
                 var actual = new Session(kaptan.client(), seed);
