@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -227,17 +228,7 @@ class IsolationTrafficTest {
         testNetwork.p1.sh("ip address add fe80::11/64 dev eth0 nodad");
         testNetwork.pod.sh("ip address add fe80::99/64 dev eth0 nodad");
         var pod = new EchoClient(testNetwork.pod, null);
-        var scope =
-                "%"
-                        + NamespaceHost.run(
-                                        "ip",
-                                        "-n",
-                                        testNetwork.pod.name(),
-                                        "-o",
-                                        "link",
-                                        "show",
-                                        "eth0")
-                                .split(":")[0];
+        var scope = "%" + testNetwork.pod.call(() -> NetworkInterface.getByName("eth0").getIndex());
         assertThat(pod.request("tcp", "fe80::11" + scope, TestNetwork.TARGET_PORT))
                 .startsWith("p1");
         assertThat(pod.request("tcp", "fe80::1" + scope, TestNetwork.TARGET_PORT)).startsWith("n1");

@@ -74,14 +74,17 @@ public final class NamespaceHost implements AutoCloseable {
         run("nsenter", "--net=/run/netns/" + name, "sh", "-ec", script);
     }
 
-    public static String run(String... command) throws IOException, InterruptedException {
+    /**
+     * Runs a command. Its output only appears in the exception, and is not for parsing: {@code ip}
+     * also prints errors about namespaces that other tests are creating or deleting.
+     */
+    private static void run(String... command) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         var output = new String(process.getInputStream().readAllBytes());
         if (process.waitFor() != 0) {
             throw new IOException(List.of(command) + " failed: " + output);
         }
-        return output;
     }
 
     private static void enter(String name) {
