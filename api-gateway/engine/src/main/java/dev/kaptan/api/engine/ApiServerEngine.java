@@ -47,6 +47,7 @@ import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
 import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
 import dev.kaptan.api.engine.bootstrap.MandatoryFlowControlAdmission;
+import dev.kaptan.api.engine.bootstrap.StartupSteps;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheckRunner;
 import dev.kaptan.api.engine.endpoints.discovery.NonResourceHandler;
@@ -251,10 +252,11 @@ final class ApiServerEngine implements ApiServer {
 
     private void initialize() {
         resources.warmUp();
-        bootstrap.run(config.extensions().authentication());
-        services.repair();
-        crds.start();
-        aggregation.start();
+        StartupSteps.run(
+                () -> bootstrap.run(config.extensions().authentication()),
+                services::repair,
+                crds::start,
+                aggregation::start);
         restorer = bootstrap.restore(config.extensions().authentication(), services::repair);
         serving = true;
     }

@@ -43,9 +43,6 @@ public final class CrdController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CrdController.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** How often to try loading the CRDs at startup. Each try waits a few seconds. */
-    private static final int START_ATTEMPTS = 20;
-
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(10);
 
     /** How long a request for a custom resource waits until its CRD is served. */
@@ -131,24 +128,10 @@ public final class CrdController implements AutoCloseable {
 
     /** Serves all existing CRDs, then watches them for changes. */
     public void start() {
-        CacheSnapshot first = initialSnapshot();
+        CacheSnapshot first = crds.cache().any();
         serve(read(first));
         servedRevision.advance(first.revision());
         syncLoop.start();
-    }
-
-    /** Returns the CRDs at startup. Retries, because loading many large CRDs can time out. */
-    private CacheSnapshot initialSnapshot() {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return crds.cache().any();
-            } catch (ApiException e) {
-                if (attempt == START_ATTEMPTS) {
-                    throw e;
-                }
-                LOG.info("Still loading CRDs: {}", e.getMessage());
-            }
-        }
     }
 
     /**
