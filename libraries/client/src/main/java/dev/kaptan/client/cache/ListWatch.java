@@ -53,6 +53,22 @@ final class ListWatch<T extends HasMetadata> {
         }
     }
 
+    /**
+     * Returns whether discovery shows that the server lacks the resource; false if discovery fails.
+     * A release without a resource also lacks it in its roles, so it responds to a list with 403.
+     */
+    boolean isUnserved() throws InterruptedException {
+        try (var body = request(resource.discoveryPath(), "application/json")) {
+            return InformerJsonMapper.MAPPER
+                    .readTree(body)
+                    .required("resources")
+                    .valueStream()
+                    .noneMatch(served -> served.path("name").asString().equals(resource.plural()));
+        } catch (IOException | RuntimeException failure) {
+            return failure instanceof ListWatchException rejected && rejected.isNotFound();
+        }
+    }
+
     ListResult<T> list() throws IOException, InterruptedException {
         List<T> items = new ArrayList<>();
         List<UndecodableObject> undecodable = new ArrayList<>();
@@ -92,16 +108,23 @@ final class ListWatch<T extends HasMetadata> {
     }
 
     private InputStream get(String query, String accept) throws IOException, InterruptedException {
-        return new ReadTimeoutInputStream(
-                bodyOrThrow(handshake.send(() -> send(query, accept))), READ_TIMEOUT);
+        var selector = resource.fieldSelector();
+        var filter = selector == null ? "" : "&fieldSelector=" + encode(selector);
+        return request(resource.path() + "?" + query + filter, accept);
     }
 
-    private HttpResponse<InputStream> send(String query, String accept)
+    private InputStream request(String target, String accept)
+            throws IOException, InterruptedException {
+        return new ReadTimeoutInputStream(
+                bodyOrThrow(handshake.send(() -> send(target, accept))), READ_TIMEOUT);
+    }
+
+    private HttpResponse<InputStream> send(String target, String accept)
             throws IOException, InterruptedException {
         var http = client.getHttpClient();
         var request =
                 http.newHttpRequestBuilder()
-                        .uri(uri(query))
+                        .uri(client.getMasterUrl().toString().replaceAll("/+$", "") + target)
                         .setHeader("Accept", accept)
                         .forStreaming()
                         .build();
@@ -129,15 +152,6 @@ final class ListWatch<T extends HasMetadata> {
     private static String reason(ExecutionException failed) {
         var cause = failed.getCause() == null ? failed : failed.getCause();
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    }
-
-    private String uri(String query) {
-        var selector = resource.fieldSelector();
-        return client.getMasterUrl().toString().replaceAll("/+$", "")
-                + resource.path()
-                + "?"
-                + query
-                + (selector == null ? "" : "&fieldSelector=" + encode(selector));
     }
 
     private static String encode(String value) {

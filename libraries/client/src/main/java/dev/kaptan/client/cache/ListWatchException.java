@@ -6,6 +6,7 @@ import java.io.IOException;
 final class ListWatchException extends IOException {
     private static final long serialVersionUID = 1L;
     private static final int BAD_REQUEST = 400;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
     private static final int TIMEOUT = 504;
@@ -15,6 +16,10 @@ final class ListWatchException extends IOException {
     ListWatchException(int code, String message) {
         super(code + " " + message);
         this.code = code;
+    }
+
+    boolean isForbidden() {
+        return code == FORBIDDEN;
     }
 
     boolean isNotFound() {

@@ -75,7 +75,8 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
             failures = 0;
             sink.watchEnded();
         } catch (ListWatchException failure) {
-            if (optional && failure.isNotFound()) {
+            if (optional
+                    && (failure.isNotFound() || (failure.isForbidden() && server.isUnserved()))) {
                 awaitServed();
             } else {
                 position = failure.requiresRelist() ? null : position;

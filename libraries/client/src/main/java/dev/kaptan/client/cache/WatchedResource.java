@@ -69,6 +69,15 @@ public record WatchedResource<T extends HasMetadata>(
         return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
     }
 
+    /** Returns the path of the group version, such as {@code /apis/apps/v1}. */
+    String discoveryPath() {
+        return path.replaceFirst("(/namespaces/[^/]+)?/[^/]+$", "");
+    }
+
+    String plural() {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
     /** Returns the namespace in the path, or null for all namespaces. */
     @Nullable String namespace() {
         var parts = path.split("/", -1);

@@ -15,11 +15,14 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.http.Interceptor;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 class OptionalInformerTest {
 
@@ -53,12 +56,54 @@ class OptionalInformerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    200 | {"resources":[{"name":"pods"}]}    | true
+                    404 | {}                                 | true
+                    200 | {"resources":[{"name":"secrets"}]} | false
+                    200 | {}                                 | false
+                    403 | {}                                 | false
+                    """)
+    void aForbiddenResourceIsEmptyOnlyIfDiscoveryLacksIt(
+            int code, String discovery, boolean synced) {
+        var credentials = new Credentials.Explicit("http://server", null, null, null, null);
+        Function<InProcessRequest, InProcessResponse> server =
+                request -> {
+                    if (request.uri().getPath().equals("/api/v1")) {
+                        return response(code, discovery);
+                    }
+                    lists.incrementAndGet();
+                    return response(403, "{}");
+                };
+        try (var client =
+                        KubernetesClientFactory.open(
+                                credentials,
+                                "test",
+                                new Interceptor() {},
+                                (request, reply) -> reply.accept(server.apply(request)));
+                var informers = new SharedInformers(client, SkippedObjectListener.toLog())) {
+            informers.ofOptional(Secret.class);
+            informers.start();
+            Polling.await("a sync or a retry", Duration.ofSeconds(45))
+                    .until(() -> informers.unsynced().isEmpty() || lists.get() > 1);
+
+            assertThat(informers.unsynced().isEmpty()).isEqualTo(synced);
+        }
+    }
+
     /** Lists succeed, and watches find the resource gone. */
     private InProcessResponse respond(InProcessRequest request) {
         boolean watches = request.uri().getQuery().contains("watch=true");
         lists.addAndGet(watches ? 0 : 1);
         var body = watches ? "" : "{\"metadata\":{\"resourceVersion\":\"1\"},\"items\":[]}";
+        return response(watches ? 404 : 200, body);
+    }
+
+    private static InProcessResponse response(int code, String body) {
         return new InProcessResponse(
-                watches ? 404 : 200, Map.of(), new ByteArrayInputStream(body.getBytes(UTF_8)));
+                code, Map.of(), new ByteArrayInputStream(body.getBytes(UTF_8)));
     }
 }
