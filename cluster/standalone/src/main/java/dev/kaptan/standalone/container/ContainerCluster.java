@@ -201,8 +201,7 @@ public final class ContainerCluster implements AutoCloseable {
             return "the disk of the Docker engine is full: free space, for example with docker"
                     + " system prune";
         }
-        return "the Docker engine does not start the container, which must be privileged: "
-                + message;
+        return "the Docker engine does not start the cluster's privileged container: " + message;
     }
 
     /**

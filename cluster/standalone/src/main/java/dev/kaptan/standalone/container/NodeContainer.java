@@ -116,11 +116,19 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
     /** Empties or creates a file. This also works while the container is stopped. */
     void truncate(String directory, String file) throws IOException {
         var archive = new ByteArrayInputStream(TarArchives.ofEmptyFile(file));
-        engine.call(docker ->
-                docker.copyArchiveToContainerCmd(name)
-                        .withRemotePath(directory)
-                        .withTarInputStream(archive)
-                        .exec());
+        try {
+            engine.call(docker ->
+                    docker.copyArchiveToContainerCmd(name)
+                            .withRemotePath(directory)
+                            .withTarInputStream(archive)
+                            .exec());
+        } catch (ContainerRuntimeException e) {
+            // Before Linux 6.6, Debian's Docker 28.5 writes the file and then fails to set its
+            // mode.
+            if (!String.valueOf(e.getMessage()).contains("chmod " + file + ": via /proc/")) {
+                throw e;
+            }
+        }
     }
 
     /**
