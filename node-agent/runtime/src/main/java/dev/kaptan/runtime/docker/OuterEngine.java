@@ -40,6 +40,7 @@ public final class OuterEngine implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofVirtual().name("outer-engine").factory());
     private final DockerEngineClient engine;
+    private volatile @Nullable Host host;
 
     /**
      * Creates a client without contacting the engine.
@@ -99,7 +100,17 @@ public final class OuterEngine implements AutoCloseable {
                                 + " available).*");
     }
 
+    /** Describes the engine's machine. The engine is asked only once, because that can be slow. */
     public Host host() {
+        var known = host;
+        if (known == null) {
+            known = readHost();
+            host = known;
+        }
+        return known;
+    }
+
+    private Host readHost() {
         var response = engine.http().call("GET", "/info", null);
         DockerExceptionTranslator.check(Kind.OTHER, response);
         var info = engine.tree(response);
