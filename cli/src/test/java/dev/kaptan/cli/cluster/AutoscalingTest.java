@@ -90,7 +90,7 @@ class AutoscalingTest {
         await(
                 "all its Pods have metrics",
                 () -> client.raw("/apis/metrics.k8s.io/v1beta1/namespaces/default/pods"),
-                text -> text.split("PodMetrics\"", -1).length == 4);
+                text -> text.split("\"containers\"", -1).length == 4);
         assertThat(client.v1().events().inNamespace("default").list().getItems())
                 .filteredOn(event -> event.getReason().equals("SuccessfulRescale"))
                 .extracting(Event::getMessage)

@@ -68,6 +68,15 @@ final class GarbageCollectorScenarios {
         ClusterFixture.await(path + " is gone", () -> cluster.get(path).code() == 404);
     }
 
+    /** Upstream's garbage collector only considers the Pods that its informer has seen. */
+    private static void awaitAllPods(ClusterFixture cluster, String controller)
+            throws InterruptedException {
+        cluster.await(
+                controller,
+                "the controller has seen all Pods",
+                found -> found.at("/status/replicas").asInt() == MANY);
+    }
+
     private static void deploymentInBackground(ClusterFixture cluster) throws InterruptedException {
         String deployment = deployment(cluster);
         cluster.delete(deployment, "Background");
@@ -104,9 +113,7 @@ final class GarbageCollectorScenarios {
 
     private static void controllerOrphans(ClusterFixture cluster) throws InterruptedException {
         String controller = controller(cluster, "a", MANY);
-        ClusterFixture.await(
-                "all Pods are there",
-                () -> PodFixtures.notTerminating(cluster, "a").size() == MANY);
+        awaitAllPods(cluster, controller);
         cluster.delete(controller, "Orphan");
         awaitGone(cluster, controller);
         Thread.sleep(1000);
@@ -119,9 +126,7 @@ final class GarbageCollectorScenarios {
 
     private static void controllerInForeground(ClusterFixture cluster) throws InterruptedException {
         String controller = controller(cluster, "a", MANY);
-        ClusterFixture.await(
-                "all Pods are there",
-                () -> PodFixtures.notTerminating(cluster, "a").size() == MANY);
+        awaitAllPods(cluster, controller);
         cluster.delete(controller, "Foreground");
         awaitGone(cluster, controller);
         JsonNode left = cluster.get(cluster.core("pods")).ok().path("items");

@@ -110,7 +110,8 @@ final class StatefulSetScenarios {
         scaleTo(cluster, set, 0);
         Thread.sleep(1000);
         Expect.same(podNames(3), names(cluster), "the Pods while the first is unhealthy");
-        podNames(3).forEach(pod -> setReadinessGate(cluster, pod, true));
+        // The last Pod is deleted as soon as no Pod before it is unhealthy.
+        podNames(2).forEach(pod -> setReadinessGate(cluster, pod, true));
         for (String pod : podNames(3)) {
             PodFixtures.awaitDeleted(cluster, pod);
         }
