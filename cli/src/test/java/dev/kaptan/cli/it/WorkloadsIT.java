@@ -108,7 +108,7 @@ class WorkloadsIT {
         assertThat(events("dialled")).contains("Liveness probe failed: dial tcp");
 
         eventually(
-                "a container that never listens is started anew",
+                "a container that never listens is restarted",
                 TIMEOUT,
                 () -> cluster.get("get", "pod", "deaf", "-o", READY),
                 state -> state.startsWith("False/") && !state.endsWith("/0"));

@@ -48,7 +48,7 @@ class VocabularyTest {
     /** Standard terms of Kubernetes, Raft and other fields that contain a rejected word. */
     private static final Pattern STANDARD_TERMS =
             Pattern.compile(
-                    "CustomResourceDefinition|OpenApiDefinition|StateMachine|MirrorPod|HugePage|PageSize|PageRequest|RestClient|RestMapper|RestMetrics|Text(?!s)");
+                    "CustomResourceDefinition|OpenApiDefinition|StateMachine|MirrorPod|RequestMirror|HugePage|PageSize|PageRequest|RestClient|RestMapper|RestMetrics|Text(?!s)");
 
     private static final Pattern DECLARATION =
             Pattern.compile(

@@ -20,7 +20,7 @@ public final class Recordings {
 
     /**
      * Returns whether {@code -Dkaptan.rewrite=golden} asks to write recordings and generated files
-     * anew.
+     * again.
      */
     public static boolean isRewriting() {
         return System.getProperty("kaptan.rewrite", "").equals("golden");

@@ -25,7 +25,7 @@ public final class GoldenFiles {
         }
         assertThat(file).as("make it with -Dkaptan.rewrite=golden").exists();
         assertThat(text)
-                .as("write it anew with -Dkaptan.rewrite=golden")
+                .as("rewrite it with -Dkaptan.rewrite=golden")
                 .isEqualTo(Files.readString(file));
     }
 }

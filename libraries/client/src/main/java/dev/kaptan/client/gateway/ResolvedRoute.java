@@ -39,7 +39,7 @@ public record ResolvedRoute(
                                     .toList(),
                             rule.getFilters().stream()
                                     .flatMap(each -> Stream.ofNullable(each.getRequestMirror()))
-                                    .map(each -> ResolvedShadow.of(each, route, references))
+                                    .map(each -> ResolvedRequestMirror.of(each, route, references))
                                     .toList()));
         }
         return new ResolvedRoute(route, rules, ignored);

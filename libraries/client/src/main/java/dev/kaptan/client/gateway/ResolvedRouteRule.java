@@ -18,7 +18,7 @@ public record ResolvedRouteRule(
         HTTPRouteRule rule,
         @Nullable GatewayProblem problem,
         List<ResolvedBackend> backends,
-        List<ResolvedShadow> mirrors) {
+        List<ResolvedRequestMirror> mirrors) {
 
     public ResolvedRouteRule {
         mirrors = List.copyOf(mirrors);
@@ -27,7 +27,8 @@ public record ResolvedRouteRule(
 
     /** Returns the backends, and those of the mirrors. */
     public Stream<ResolvedBackend> allBackends() {
-        return Stream.concat(backends.stream(), mirrors.stream().map(ResolvedShadow::backend));
+        return Stream.concat(
+                backends.stream(), mirrors.stream().map(ResolvedRequestMirror::backend));
     }
 
     /**

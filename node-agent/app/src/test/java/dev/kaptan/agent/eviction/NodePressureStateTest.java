@@ -74,7 +74,7 @@ class NodePressureStateTest {
         assertThat(
                         between.next(THRESHOLDS, observations(200, 500), NOW.plusSeconds(85))
                                 .due(NOW.plusSeconds(90)))
-                .as("starts anew")
+                .as("starts again")
                 .isNull();
     }
 

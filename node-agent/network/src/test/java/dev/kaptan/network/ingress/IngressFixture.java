@@ -105,7 +105,7 @@ final class IngressFixture implements AutoCloseable {
         return ingress;
     }
 
-    /** Builds the routes anew, as each sync does. */
+    /** Rebuilds the routes, as each sync does. */
     IngressRouter sync() {
         events.clear();
         router =

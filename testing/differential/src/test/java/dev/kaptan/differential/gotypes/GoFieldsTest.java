@@ -50,7 +50,7 @@ class GoFieldsTest {
             Files.writeString(TABLE, table);
         }
         assertThat(TABLE)
-                .as("write it anew with -Dkaptan.rewrite=golden")
+                .as("rewrite it with -Dkaptan.rewrite=golden")
                 .hasContent(table.toString());
     }
 

@@ -5,13 +5,11 @@ import static java.util.Objects.requireNonNullElse;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPBackendRefBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRequestMirrorFilter;
 
-/**
- * The shadow traffic of a RequestMirror filter: {@code numerator} of {@code denominator} requests.
- */
-public record ResolvedShadow(ResolvedBackend backend, int numerator, int denominator) {
+/** A RequestMirror filter, which copies {@code numerator} of {@code denominator} requests. */
+public record ResolvedRequestMirror(ResolvedBackend backend, int numerator, int denominator) {
     private static final int PERCENT = 100;
 
-    static ResolvedShadow of(
+    static ResolvedRequestMirror of(
             HTTPRequestMirrorFilter filter,
             GatewayRoute route,
             GatewayReferenceResolver references) {
@@ -29,9 +27,9 @@ public record ResolvedShadow(ResolvedBackend backend, int numerator, int denomin
                         references);
         var fraction = filter.getFraction();
         return fraction == null
-                ? new ResolvedShadow(
+                ? new ResolvedRequestMirror(
                         backend, requireNonNullElse(filter.getPercent(), PERCENT), PERCENT)
-                : new ResolvedShadow(
+                : new ResolvedRequestMirror(
                         backend,
                         fraction.getNumerator(),
                         Math.max(1, requireNonNullElse(fraction.getDenominator(), PERCENT)));
