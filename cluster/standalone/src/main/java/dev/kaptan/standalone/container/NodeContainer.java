@@ -75,7 +75,7 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         var host =
                 HostConfig.newHostConfig()
                         .withPrivileged(true)
-                        .withCgroupnsMode("private")
+                        .withCgroupnsMode(execStaysOutside() ? "host" : "private")
                         .withRestartPolicy(RestartPolicy.unlessStoppedRestart())
                         .withNetworkMode(name)
                         .withExtraHosts("host.kaptan.internal:host-gateway")
@@ -94,6 +94,15 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
                         .withExposedPorts(port)
                         .withHostConfig(host)
                         .exec());
+    }
+
+    /**
+     * Once the container's cgroup has children, a rootless runc leaves a {@code docker exec} in the
+     * engine's cgroup, from where no process can move into a Pod's. In the host's cgroup namespace,
+     * {@link #run} can move it.
+     */
+    private boolean execStaysOutside() {
+        return engine.host().rootless() && engine.host().runtime().equals("runc");
     }
 
     private List<Mount> mounts(NodeContainerSpec spec) {
@@ -143,14 +152,20 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
     }
 
     /**
-     * Runs a command whose output goes to a sink, and returns its exit code. The command gets
-     * SIGTERM if this process ends first.
+     * Runs a command in the container's cgroup, and returns its exit code. Its output goes to a
+     * sink. The command gets SIGTERM if this process ends first.
      */
     int run(List<String> command, List<String> environment, LogSink output)
             throws IOException, InterruptedException {
         var script =
-                "exec 3<&0; \"$@\" 3<&- & pid=$!; { cat <&3; kill $pid; } >/dev/null 2>&1 & wait"
-                        + " $pid";
+                """
+                entrypoint=/run/containerd/entrypoint.pid members=/sys/fs/cgroup/init/cgroup.procs
+                if [ -s $entrypoint ] && [ -e $members ] && ! grep -qx $$ $members; then
+                    echo $$ >$members || exit
+                    set -- nsenter --cgroup --target "$(cat $entrypoint)" "$@"
+                fi
+                exec 3<&0; "$@" 3<&- & pid=$!; { cat <&3; kill $pid; } >/dev/null 2>&1 & wait $pid
+                """;
         return engine.exec(name, script(script, command), environment, null, output);
     }
 

@@ -57,6 +57,7 @@ public final class OuterEngine implements AutoCloseable {
      * The machine that an engine runs on.
      *
      * @param architecture Go's name, such as {@code arm64}
+     * @param runtime the default OCI runtime, such as {@code runc}
      * @param rootless whether the engine and its containers are in a user namespace
      */
     public record Host(
@@ -64,6 +65,7 @@ public final class OuterEngine implements AutoCloseable {
             String kernelVersion,
             String system,
             String architecture,
+            String runtime,
             boolean rootless,
             boolean cgroupV1) {}
 
@@ -119,6 +121,7 @@ public final class OuterEngine implements AutoCloseable {
                 info.path("KernelVersion").asText(),
                 info.path("OperatingSystem").asText(),
                 GoArchitectures.architecture(info.path("Architecture").asText()),
+                info.path("DefaultRuntime").asText(),
                 DockerRuntimeInfoReader.isRootless(info),
                 info.path("CgroupVersion").asText().equals("1"));
     }
