@@ -27,7 +27,8 @@ public final class ApplyConflictException extends RuntimeException {
     }
 
     private ApplyConflictException(
-            Map<FieldManagerIdentity, FieldSet> conflicts, TreeMap<String, List<String>> paths) {
+            Map<FieldManagerIdentity, FieldSet> conflicts,
+            TreeMap<FieldManagerIdentity, List<String>> paths) {
         super(message(paths), null, false, false);
         var all = new ArrayList<Cause>();
         paths.forEach((fieldOwner, fields) ->
@@ -35,7 +36,7 @@ public final class ApplyConflictException extends RuntimeException {
                         all.add(
                                 new Cause(
                                         "FieldManagerConflict",
-                                        "conflict with " + fieldOwner,
+                                        "conflict with " + fieldOwner.displayName(),
                                         field))));
         this.conflicts = Map.copyOf(conflicts);
         this.causes = List.copyOf(all);
@@ -53,13 +54,13 @@ public final class ApplyConflictException extends RuntimeException {
         return left.isEmpty() ? null : new ApplyConflictException(left);
     }
 
-    private static TreeMap<String, List<String>> paths(
+    private static TreeMap<FieldManagerIdentity, List<String>> paths(
             Map<FieldManagerIdentity, FieldSet> conflicts) {
-        var paths = new TreeMap<String, List<String>>();
+        var paths =
+                new TreeMap<FieldManagerIdentity, List<String>>(FieldManagerIdentity.MESSAGE_ORDER);
         conflicts.forEach((fieldOwner, fields) ->
                 fields.forEach(path ->
-                        paths.computeIfAbsent(
-                                        fieldOwner.displayName(), missing -> new ArrayList<>())
+                        paths.computeIfAbsent(fieldOwner, missing -> new ArrayList<>())
                                 .add(
                                         path.stream()
                                                 .map(PathElement::displayName)
@@ -67,12 +68,12 @@ public final class ApplyConflictException extends RuntimeException {
         return paths;
     }
 
-    private static String message(TreeMap<String, List<String>> paths) {
+    private static String message(TreeMap<FieldManagerIdentity, List<String>> paths) {
         int count = paths.values().stream().mapToInt(List::size).sum();
         if (count == 1) {
             var only = paths.firstEntry();
             return "Apply failed with 1 conflict: conflict with %s: %s"
-                    .formatted(only.getKey(), only.getValue().getFirst());
+                    .formatted(only.getKey().displayName(), only.getValue().getFirst());
         }
         return "Apply failed with "
                 + count
@@ -80,7 +81,7 @@ public final class ApplyConflictException extends RuntimeException {
                 + paths.entrySet().stream()
                         .map(entry ->
                                 "conflicts with "
-                                        + entry.getKey()
+                                        + entry.getKey().displayName()
                                         + ":\n- "
                                         + String.join("\n- ", entry.getValue()))
                         .collect(Collectors.joining("\n"));

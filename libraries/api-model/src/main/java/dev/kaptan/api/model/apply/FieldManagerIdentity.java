@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.apply;
 
+import java.util.Comparator;
+
 /**
  * Identifies a field manager in {@code managedFields}.
  *
@@ -8,6 +10,14 @@ package dev.kaptan.api.model.apply;
  */
 record FieldManagerIdentity(
         String name, Operation operation, String apiVersion, String subresource) {
+
+    /** Upstream sorts by the JSON form, in which a subresource precedes the main resource. */
+    static final Comparator<FieldManagerIdentity> MESSAGE_ORDER =
+            Comparator.comparing(FieldManagerIdentity::name)
+                    .thenComparing(FieldManagerIdentity::operation)
+                    .thenComparing(FieldManagerIdentity::apiVersion)
+                    .thenComparing(identity -> identity.subresource().isEmpty())
+                    .thenComparing(FieldManagerIdentity::subresource);
 
     enum Operation {
         APPLY("Apply"),
