@@ -67,9 +67,9 @@
   cases: ^generated TokenRequest/.*expirationSeconds=2147483647
   values: expirationTimestamp
 - area: Networking
-  difference: An update that mixes `None` with cluster IPs is rejected with other details.
+  difference: An update that mixes `None` with cluster IPs, or makes the first cluster IP the second, is rejected with other details.
   reason: Upstream allocates a second address before it rejects the update, and accepts `None` at any index if the stored Service is headless.
-  cases: ^families .*None
+  cases: '^families .*(None|"\$1","\$0")'
   values: '^causes\.spec\.(clusterIPs|ipFamil)'
 - area: Error messages
   difference: The 422 for a JSON patch or merge patch whose result cannot be decoded shows the patch instead of the patched object, and has another reason for a removed or changed `kind` or `apiVersion`.

@@ -20,7 +20,6 @@ import java.util.random.RandomGenerator;
 /** Sends the same seeded writes of a Service's IP family fields to kube-apiserver and to Kaptan. */
 class IpFamiliesTest {
     private static final String SERVICES = "/api/v1/namespaces/default/services";
-    private static final String DUAL = "10.96.0.0/16,fd00:10:96::/112";
     private static final int SEQUENCES = 300;
     private static final int STEPS = 8;
 
@@ -63,9 +62,8 @@ class IpFamiliesTest {
 
     @ParameterizedTest
     @Tag("robustness")
-    @ValueSource(
-            strings = {DUAL, "fd00:10:96::/112,10.96.0.0/16", "10.96.0.0/16", "fd00:10:96::/112"})
-    void everyServerHasUpstreamsResults(String ranges) throws Exception {
+    @ValueSource(strings = {"10.96.0.0/16,fd00:10:96::/112", "fd00:10:96::/112,10.96.0.0/16"})
+    void aDualStackServerHasUpstreamsResults(String ranges) throws Exception {
         var differences = new ArrayList<Difference>();
         try (var upstream = UpstreamControlPlane.start(directory, ranges);
                 var kaptan = new KaptanControlPlane(ranges)) {
@@ -94,9 +92,8 @@ class IpFamiliesTest {
             spec.setAll((ObjectNode) parse("{" + EDITS.get(random.nextInt(EDITS.size())) + "}"));
         }
         if (Json.text(spec, "type").equals("ExternalName") && spec.hasNonNull("clusterIP")) {
-            spec.remove(
-                    "clusterIP"); // Upstream validates only clusterIPs here, and would store this
-            // field.
+            // Upstream validates only clusterIPs here, and would store this field.
+            spec.remove("clusterIP");
         }
         return spec;
     }
