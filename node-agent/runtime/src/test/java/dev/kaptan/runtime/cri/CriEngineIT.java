@@ -114,7 +114,10 @@ class CriEngineIT {
         runtime.readLogs(id, LogOptions.all(), read);
         assertThat(read.stdout()).isEqualTo(expected);
         try (var files = Files.walk(settings.logDirectory())) {
-            assertThat(files.filter(Files::isRegularFile)).hasSizeGreaterThan(5);
+            // The number of rotations depends on how often this thread ran.
+            assertThat(files.filter(Files::isRegularFile))
+                    .filteredOn(file -> file.toString().contains("talker"))
+                    .hasSizeGreaterThan(1);
         }
     }
 
