@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Tests watches over HTTP and WebSocket with events that the test supplies. */
 class WatchTest {
@@ -112,6 +113,35 @@ class WatchTest {
         events.add(END);
         assertThat(client.closed.await(30, TimeUnit.SECONDS)).isTrue();
         assertThat(client.code).isEqualTo(1000);
+    }
+
+    @Test
+    void establishesTheWatchBeforeTheHandshakeAndReleasesItAfterwards() throws Exception {
+        var established = new AtomicBoolean();
+        var frames =
+                new ApiResponse.Frames() {
+                    @Override
+                    public void establish() {
+                        established.set(true);
+                    }
+
+                    @Override
+                    public void copyTo(Sink sink) throws InterruptedException {
+                        events.take();
+                    }
+
+                    @Override
+                    public void release() {
+                        ended.countDown();
+                    }
+                };
+        engine.on(PATH, request -> new ApiResponse.Watch("application/json", frames));
+
+        var socket = connect(new MessageCollector(), "any");
+
+        assertThat(established).isTrue();
+        socket.abort();
+        assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

@@ -76,7 +76,19 @@ public final class WatchRelay implements ApiResponse.Frames {
     }
 
     @Override
+    public void establish() {
+        source.frames().establish();
+    }
+
+    @Override
+    public void release() {
+        source.frames().release();
+        registry.remove(this);
+    }
+
+    @Override
     public void copyTo(Sink client) throws IOException, InterruptedException {
+        establish();
         var reader = BlockingIoThreads.builder().name("watch-relay").start(this::readSource);
         try {
             client.flush();
@@ -86,7 +98,7 @@ public final class WatchRelay implements ApiResponse.Frames {
             }
         } finally {
             reader.interrupt();
-            registry.remove(this);
+            release();
         }
     }
 

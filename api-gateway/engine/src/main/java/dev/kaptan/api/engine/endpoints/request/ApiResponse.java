@@ -163,6 +163,15 @@ public sealed interface ApiResponse {
          */
         void copyTo(Sink sink) throws IOException, InterruptedException;
 
+        /**
+         * Starts collecting events, so that the watch sees every later write. Call it before the
+         * client learns that the watch is open, unless {@link #copyTo}'s first flush tells it.
+         */
+        default void establish() {}
+
+        /** Releases an established watch, for which {@link #copyTo} may never be called. */
+        default void release() {}
+
         /** Returns whether {@link #copyTo} has passed on every event and waits for the next. */
         default boolean isCaughtUp() {
             return false;

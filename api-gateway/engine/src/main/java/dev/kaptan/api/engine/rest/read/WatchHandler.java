@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
@@ -63,8 +64,8 @@ public final class WatchHandler {
     }
 
     /**
-     * Subscribes to the cache and streams its events. Subscribing only when streaming starts avoids
-     * a leak if the HTTP layer never starts the watch.
+     * Subscribes to the cache and streams its events. Subscribing only on demand avoids a leak if
+     * the HTTP layer never starts the watch.
      */
     private final class CacheFrames implements ApiResponse.Frames {
 
@@ -73,6 +74,7 @@ public final class WatchHandler {
         private final ResourceWatchEncoder encoder;
         private final Duration timeout;
         private volatile @Nullable CacheWatcher subscription;
+        private volatile @Nullable ApiException refusal;
 
         CacheFrames(
                 WatchCache cache,
@@ -86,16 +88,33 @@ public final class WatchHandler {
         }
 
         @Override
+        public void establish() {
+            if (subscription == null && refusal == null) {
+                try {
+                    subscription = subscribe(cache, options);
+                } catch (ApiException expired) {
+                    refusal = expired;
+                }
+            }
+        }
+
+        @Override
+        public void release() {
+            var cacheWatcher = subscription;
+            if (cacheWatcher != null) {
+                cacheWatcher.close();
+            }
+        }
+
+        @Override
         public void copyTo(Sink sink) throws IOException, InterruptedException {
-            CacheWatcher cacheWatcher;
-            try {
-                cacheWatcher = subscribe(cache, options);
-            } catch (ApiException expired) {
-                sink.frame(encoder.error(expired.status()));
+            establish();
+            var cacheWatcher = subscription;
+            if (cacheWatcher == null) {
+                sink.frame(encoder.error(Objects.requireNonNull(refusal).status()));
                 sink.flush();
                 return;
             }
-            subscription = cacheWatcher;
             try (cacheWatcher) {
                 running.add(cacheWatcher);
                 if (ending) {

@@ -53,14 +53,11 @@ public final class ResponseSender {
 
     /** Streams a watch. Without WebSocket, it blocks until the watch ends. */
     public void send(ApiResponse.Watch watch, Exchange exchange) throws IOException {
-        var running = longRunning.begin(exchange.context().info());
         if (WebSocketProtocols.isUpgradeRequest(exchange)) {
-            exchange.upgradeToWebSocket(
-                    WebSocketProtocols.offered(exchange).stream().findFirst().orElse(null),
-                    client -> watch.frames().copyTo(new MessageSink(client, watch.text())),
-                    running::end);
+            sendOverWebSocket(watch, exchange);
             return;
         }
+        var running = longRunning.begin(exchange.context().info());
         try (var disconnect = exchange.onDisconnect(Thread.currentThread()::interrupt)) {
             HttpWatchWriter.write(watch, exchange);
         } catch (InterruptedException e) {
@@ -71,6 +68,20 @@ public final class ResponseSender {
             // connection.
             Thread.interrupted();
         }
+    }
+
+    private void sendOverWebSocket(ApiResponse.Watch watch, Exchange exchange) {
+        var protocol = WebSocketProtocols.offered(exchange).stream().findFirst().orElse(null);
+        var frames = watch.frames();
+        frames.establish();
+        var running = longRunning.begin(exchange.context().info());
+        exchange.upgradeToWebSocket(
+                protocol,
+                client -> frames.copyTo(new MessageSink(client, watch.text())),
+                () -> {
+                    frames.release();
+                    running.end();
+                });
     }
 
     private record MessageSink(WebSocketWriter.Messages client, boolean text)
