@@ -85,7 +85,7 @@ class AutoscalingIT {
     void scalesUpUnderLoadAndDownAfterwards() {
         cluster.apply(WEB).orThrow();
         cluster.get("rollout", "status", "deployment/web", "--timeout=120s");
-        cluster.get("autoscale", "deployment", "web", "--cpu=5%", "--min=1", "--max=3");
+        cluster.get("autoscale", "deployment", "web", "--cpu-percent=5", "--min=1", "--max=3");
         cluster.get(
                 "patch",
                 "hpa",
