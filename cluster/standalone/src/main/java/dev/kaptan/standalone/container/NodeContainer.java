@@ -160,8 +160,8 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         var script =
                 """
                 entrypoint=/run/containerd/entrypoint.pid members=/sys/fs/cgroup/init/cgroup.procs
-                if [ -s $entrypoint ] && [ -e $members ] && ! grep -qx $$ $members; then
-                    echo $$ >$members || exit
+                if [ -s $entrypoint ] && [ -e $members ] && ! grep -qx $$ $members \\
+                    && { echo $$ >$members; } 2>/dev/null; then
                     set -- nsenter --cgroup --target "$(cat $entrypoint)" "$@"
                 fi
                 exec 3<&0; "$@" 3<&- & pid=$!; { cat <&3; kill $pid; } >/dev/null 2>&1 & wait $pid
