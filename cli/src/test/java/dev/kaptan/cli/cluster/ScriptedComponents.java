@@ -134,7 +134,10 @@ public final class ScriptedComponents {
                     () -> runtime,
                     bean -> bean.setPrimary(true));
         });
-        var node = settings.agent(0, false).agent();
+        var agentSettings = settings.agent(0, false);
+        var node = agentSettings.agent();
+        // The default is the kubelet's, which rejects Pods once the host's disk is 85% full.
+        var thresholds = agentSettings.eviction().evictionHard();
         own(
                 agent.run(
                         "--kaptan.client.kubeconfig=" + pki.kubeconfig("kubelet-node-1.conf"),
@@ -142,6 +145,7 @@ public final class ScriptedComponents {
                         "--kaptan.agent.data-dir=" + node.dataDir(),
                         "--kaptan.agent.listen=" + node.listen(),
                         "--kaptan.agent.max-pods=" + node.maxPods(),
+                        "--kaptan.agent.node-pressure.eviction-hard=" + thresholds,
                         "--kaptan.agent.tls.certificate=" + node.tls().certificate(),
                         "--kaptan.agent.tls.key=" + node.tls().key(),
                         "--kaptan.agent.tls.client-ca=" + node.tls().clientCa()));

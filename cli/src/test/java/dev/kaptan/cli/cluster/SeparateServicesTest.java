@@ -1,5 +1,7 @@
 package dev.kaptan.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import dev.kaptan.runtime.memory.ContainerScript;
 
 import org.junit.jupiter.api.Tag;
@@ -39,7 +41,9 @@ class SeparateServicesTest {
                                     """);
             web.create();
 
-            TestCluster.await("the Deployment", web::isReady, ready -> ready);
+            assertThatCode(() -> TestCluster.await("the Deployment", web::isReady, ready -> ready))
+                    .as(() -> cluster.kubectl("get", "pods,events").toString())
+                    .doesNotThrowAnyException();
         }
     }
 }
