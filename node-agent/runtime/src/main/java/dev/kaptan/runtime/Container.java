@@ -8,6 +8,7 @@ import java.util.Map;
 /**
  * A container as reported by the runtime.
  *
+ * @param imageId the image's repository digest if the engine knows one, and otherwise its ID
  * @param labels the labels from its {@link ContainerSpec}, without those that the runtime adds
  */
 public record Container(

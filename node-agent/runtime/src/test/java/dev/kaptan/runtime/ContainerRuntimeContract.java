@@ -184,7 +184,7 @@ public abstract class ContainerRuntimeContract {
                     assertThat(container.pod()).isEqualTo(pod);
                     assertThat(container.name()).isEqualTo("side");
                     assertThat(container.attempt()).isEqualTo(4);
-                    assertThat(container.imageId()).isEqualTo(busybox().id());
+                    assertThat(container.imageId()).isIn(TestSpecs.identifiers(busybox()));
                     assertThat(container.imageReference()).isEqualTo(TestSpecs.BUSYBOX);
                     assertThat(container.labels()).containsExactly(Map.entry("restarts", "4"));
                 });

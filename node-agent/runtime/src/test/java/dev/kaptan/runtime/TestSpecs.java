@@ -1,10 +1,13 @@
 package dev.kaptan.runtime;
 
+import dev.kaptan.runtime.adapter.ImageReference;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Builds Pod identities and container specs for tests. */
 public final class TestSpecs {
@@ -171,5 +174,11 @@ public final class TestSpecs {
                 Map.of(),
                 handler,
                 userNamespace);
+    }
+
+    /** Returns what a runtime may report as {@link Container#imageId} for this image. */
+    static List<String> identifiers(Image image) {
+        var digests = image.digests().stream().map(ImageReference::qualified);
+        return Stream.concat(Stream.of(image.id()), digests).toList();
     }
 }

@@ -27,6 +27,9 @@ public final class RuntimeLabels {
     /** The label that stores a sandbox's IP address if Kaptan, not the engine, assigned it. */
     public static final String ADDRESS = "dev.kaptan.address";
 
+    /** The label that stores an image's repository digest if the engine reports only its ID. */
+    public static final String IMAGE_DIGEST = "dev.kaptan.image-digest";
+
     private static final String POD_NAMESPACE = "io.kubernetes.pod.namespace";
     private static final String POD_NAME = "io.kubernetes.pod.name";
     private static final String POD_UID = "io.kubernetes.pod.uid";
@@ -50,6 +53,7 @@ public final class RuntimeLabels {
                     ADDRESS,
                     PID_MODE,
                     IMAGE,
+                    IMAGE_DIGEST,
                     RUNTIME);
 
     /** The process namespace that the containers of a sandbox share. */
@@ -121,6 +125,10 @@ public final class RuntimeLabels {
 
     public String image() {
         return get(IMAGE);
+    }
+
+    public @Nullable String imageDigest() {
+        return labels.get(IMAGE_DIGEST);
     }
 
     public @Nullable String address() {

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Manages the containers of Pods, each joined to its sandbox. */
 final class DockerContainerClient {
 
     private final DockerEngineClient engine;
     private final HostFeatureDetector features;
+    private final DockerImageClient images;
     private final DockerContainerConfigurer configurer;
     private final PodmanContainerConfigurer podman = new PodmanContainerConfigurer();
     private final DockerContainerStarter starter;
@@ -36,9 +38,11 @@ final class DockerContainerClient {
             DockerEngineClient engine,
             DockerSettings settings,
             HostFeatureDetector features,
+            DockerImageClient images,
             DockerContainerStarter starter) {
         this.engine = engine;
         this.features = features;
+        this.images = images;
         this.configurer = new DockerContainerConfigurer(settings.node(), settings.logs(), features);
         this.starter = starter;
         this.remover = new ContainerRemover(engine);
@@ -73,7 +77,7 @@ final class DockerContainerClient {
                 labels.pod(),
                 labels.containerName(),
                 labels.attempt(),
-                found.getImageId(),
+                Objects.requireNonNullElse(labels.imageDigest(), found.getImageId()),
                 labels.image(),
                 DockerContainerStateConverter.of(found),
                 labels.userLabels(),
@@ -99,6 +103,10 @@ final class DockerContainerClient {
         var command = engine.commands().createContainerCmd("");
         configurer.fill(
                 command, sandboxId, new RuntimeLabels(sandbox.getConfig().getLabels()), spec);
+        var digest = images.repositoryDigest(spec.imageId(), spec.imageReference());
+        if (digest != null) {
+            Objects.requireNonNull(command.getLabels()).put(RuntimeLabels.IMAGE_DIGEST, digest);
+        }
         command.getHostConfig().withCgroupParent(sandbox.getHostConfig().getCgroupParent());
         return engine.isPodman()
                 ? podman.create(command, sandbox, spec, () -> send(command, spec))

@@ -78,6 +78,23 @@ final class DockerImageClient {
         return read(engine.tree(engineResponse));
     }
 
+    /**
+     * Returns an image's {@code repository@digest}, or null if it has none, as after a local build.
+     * Of several, it prefers one in the repository of {@code reference}.
+     */
+    @Nullable String repositoryDigest(String imageId, String reference) {
+        var image = find(imageId);
+        if (image == null || image.digests().isEmpty()) {
+            return null;
+        }
+        var repository = ImageReference.familiar(reference).replaceFirst("(:[^/@]*)?(@.*)?$", "@");
+        return ImageReference.qualified(
+                image.digests().stream()
+                        .filter(digest -> digest.startsWith(repository))
+                        .findFirst()
+                        .orElse(image.digests().getFirst()));
+    }
+
     /** Parses the JSON directly, because docker-java's model lacks the stop signal. */
     private static Image read(JsonNode found) {
         JsonNode config = found.path("Config");

@@ -81,8 +81,8 @@ public final class DockerRuntime implements ContainerRuntime {
         this.infoReader = new DockerRuntimeInfoReader(engine, features);
         this.sandboxes =
                 new DockerSandboxClient(engine, settings.node(), network, features, starts);
-        this.containers = new DockerContainerClient(engine, settings, features, starts);
         this.images = new DockerImageClient(engine);
+        this.containers = new DockerContainerClient(engine, settings, features, images, starts);
         this.layers = new DockerLayerReader(engine);
         this.execs = new DockerExecClient(engine, watchdog);
         this.attachments = new DockerAttachClient(engine);

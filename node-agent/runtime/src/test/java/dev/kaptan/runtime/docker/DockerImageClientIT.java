@@ -8,6 +8,8 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LocalRegistry;
 import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.util.List;
 
 /** Tests pulls from a registry on the engine's host, which engines trust without TLS. */
 class DockerImageClientIT {
@@ -62,6 +65,22 @@ class DockerImageClientIT {
         runtime.removeImage(image.id());
         runtime.removeImage(image.id());
         assertThat(runtime.image(reference)).isNull();
+    }
+
+    @Test
+    void aContainerOfAPulledImageReportsTheRepositoryDigest() {
+        String reference = registry.reference("private/thing:1");
+        Image image = runtime.pullImage(reference, credentials(LocalRegistry.PASSWORD));
+        runtime.updatePodCidr(node.podCidr(0));
+        var pod = TestSpecs.pod("pulled");
+        String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
+        String id =
+                runtime.createContainer(sandbox, TestSpecs.container(pod, image, List.of("/none")));
+        try {
+            assertThat(runtime.container(id).imageId()).isEqualTo(image.digests().getFirst());
+        } finally {
+            runtime.removeContainer(id);
+        }
     }
 
     @Test
