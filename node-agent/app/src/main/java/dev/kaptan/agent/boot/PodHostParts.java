@@ -27,6 +27,7 @@ import dev.kaptan.agent.worker.LocalPodHost;
 import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.LocalImageImporter;
 import dev.kaptan.runtime.host.PrivateDirectories;
 import dev.kaptan.service.Cleanups;
@@ -142,7 +143,12 @@ final class PodHostParts {
         try {
             Files.createDirectories(data);
             restrictAccess(properties);
-            return new PodDirectories(data);
+            var engine = properties.engineDir();
+            return new PodDirectories(
+                    data,
+                    engine == null
+                            ? Map.of()
+                            : EmbeddedEngine.cniDirectories(engine, properties.nodeName()));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "set kaptan.agent.data-dir to a writable directory, not " + data, e);

@@ -64,7 +64,7 @@ public final class ContainerMountResolver {
                     directories.subPath(uid, mount.getName(), container.name(), mounts.size());
             mounts.add(mount(pod, mount, env, subPath));
         }
-        addContainerLogs(mounts);
+        addNodeDirectories(mounts);
         addManagedFiles(pod, mounts);
         var path = container.spec().getTerminationMessagePath();
         mounts.add(
@@ -164,12 +164,12 @@ public final class ContainerMountResolver {
         }
     }
 
-    /** Adds the node's container logs to each mount of the host's /var/log. */
-    private void addContainerLogs(List<Mount> mounts) {
-        var logs = directories.logs();
+    /** Adds the node's own directories to each mount of a parent, such as /var/log. */
+    private void addNodeDirectories(List<Mount> mounts) {
+        var redirects = directories.redirects();
         for (var parent : List.copyOf(mounts)) {
-            if (logs.isStandard(parent) && engineIsLocal.getAsBoolean()) {
-                logs.mountsInside(parent).forEach(inside -> add(mounts, inside));
+            if (redirects.hasDirectoriesIn(parent) && engineIsLocal.getAsBoolean()) {
+                redirects.mountsInside(parent).forEach(inside -> add(mounts, inside));
             }
         }
     }

@@ -9,16 +9,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The {@code hostPath} volume plugin. Paths under the standard kubelet and container log
+ * The {@code hostPath} volume plugin. Paths under the standard kubelet, container log and CNI
  * directories are redirected to this node's own.
  */
 final class HostPathVolumePlugin implements VolumePlugin {
     private final KubeletDirectory kubelet;
 
-    private final NodeLogDirectory logs;
+    private final HostPathRedirects redirects;
 
-    HostPathVolumePlugin(KubeletDirectory kubelet, NodeLogDirectory logs) {
-        this.logs = logs;
+    HostPathVolumePlugin(KubeletDirectory kubelet, HostPathRedirects redirects) {
+        this.redirects = redirects;
         this.kubelet = kubelet;
     }
 
@@ -35,9 +35,7 @@ final class HostPathVolumePlugin implements VolumePlugin {
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
-        if (logs.contains(path)) {
-            logs.create();
-        }
+        redirects.createFor(path);
         var created = HostPathTypeChecker.prepare(path, setup.volume().getHostPath().getType());
         if (kubelet.contains(path) && propagates(setup.pod(), setup.volume())) {
             kubelet.makeSharedMount();
@@ -56,6 +54,6 @@ final class HostPathVolumePlugin implements VolumePlugin {
 
     @Override
     public Path path(Pod pod, Volume volume) {
-        return logs.toHostPath(kubelet.toHostPath(Path.of(volume.getHostPath().getPath())));
+        return redirects.toHostPath(kubelet.toHostPath(Path.of(volume.getHostPath().getPath())));
     }
 }

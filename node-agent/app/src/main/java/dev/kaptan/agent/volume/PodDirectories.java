@@ -1,6 +1,8 @@
 package dev.kaptan.agent.volume;
 
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The layout of a Pod's files in the agent's data directory, which matches upstream's. */
@@ -10,15 +12,24 @@ public final class PodDirectories {
     private static final Pattern UID = Pattern.compile("[\\w-]+");
 
     private final Path pods;
-    private final NodeLogDirectory logs;
+    private final HostPathRedirects redirects;
 
     public PodDirectories(Path dataDir) {
-        this.pods = dataDir.toAbsolutePath().resolve("pods");
-        this.logs = NodeLogDirectory.of(dataDir.toAbsolutePath());
+        this(dataDir, Map.of());
     }
 
-    NodeLogDirectory logs() {
-        return logs;
+    /**
+     * @param engineDirectories the engine's directories, by the paths under which Pods mount them
+     */
+    public PodDirectories(Path dataDir, Map<Path, Path> engineDirectories) {
+        this.pods = dataDir.toAbsolutePath().resolve("pods");
+        var redirected = new HashMap<>(engineDirectories);
+        redirected.putAll(NodeLogDirectory.of(dataDir.toAbsolutePath()).byStandardPath());
+        this.redirects = new HostPathRedirects(redirected);
+    }
+
+    HostPathRedirects redirects() {
+        return redirects;
     }
 
     Path all() {

@@ -16,7 +16,7 @@ final class VolumePluginRegistry {
                 List.of(
                         new EmptyDirVolumePlugin(directories),
                         new HostPathVolumePlugin(
-                                backends.drivers().directory(), directories.logs()),
+                                backends.drivers().directory(), directories.redirects()),
                         new ConfigMapVolumePlugin(directories),
                         new SecretVolumePlugin(directories),
                         new DownwardApiVolumePlugin(directories, fields),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.Mount;
 import dev.kaptan.runtime.PodIdentity;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -29,11 +28,7 @@ class ContainerLogsTest {
     /** Names the node's directories as Pods see them, so that the links resolve. */
     @BeforeEach
     void setUp() {
-        logs =
-                new NodeLogDirectory(
-                        directory.resolve("pods"),
-                        directory.resolve("containers"),
-                        directory.resolve("var/log"));
+        logs = new NodeLogDirectory(directory.resolve("pods"), directory.resolve("containers"));
     }
 
     private static Container container(String pod) {
@@ -102,20 +97,5 @@ class ContainerLogsTest {
         new ContainerLogLinker(logs, id -> log).sync(List.of(container("x".repeat(245))));
 
         assertThat(logs.containers().resolve("x".repeat(245) + "_shop_.log")).hasContent("output");
-    }
-
-    @Test
-    void onlyTheTwoStandardDirectoriesAreTheNodesOwn() {
-        var standard = logs.standard();
-
-        assertThat(logs.toHostPath(standard.resolve("pods/a"))).isEqualTo(logs.pods().resolve("a"));
-        assertThat(logs.toHostPath(standard.resolve("containers"))).isEqualTo(logs.containers());
-        assertThat(logs.toHostPath(standard.resolve("pods-old")))
-                .isEqualTo(standard.resolve("pods-old"));
-        assertThat(logs.mountsInside(Mount.readOnly(standard.toString(), "/host/log")))
-                .containsExactly(
-                        Mount.readOnly(logs.containers().toString(), "/host/log/containers"),
-                        Mount.readOnly(logs.pods().toString(), "/host/log/pods"));
-        assertThat(standard.resolve("pods")).isDirectory();
     }
 }

@@ -79,7 +79,7 @@ record ContainerdConfig(
                         quoted(files.directory().resolve("opt")),
                         BuiltInImage.PAUSE.reference(),
                         restrictOomScores,
-                        quoted(engineBinaries.plugins()),
+                        quoted(files.cniPlugins()),
                         quoted(files.network(nodes.getFirst())),
                         snapshotter.plugin,
                         quoted(nodes.getFirst()),

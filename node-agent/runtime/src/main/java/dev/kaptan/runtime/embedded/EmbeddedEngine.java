@@ -17,8 +17,10 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -118,6 +120,16 @@ public final class EmbeddedEngine {
     }
 
     /**
+     * Returns a node's CNI directories, by the standard paths under which add-ons look for them.
+     */
+    public static Map<Path, Path> cniDirectories(Path directory, String node) {
+        var files = new EngineDirectoryLayout(directory);
+        return Map.of(
+                Path.of("/etc/cni/net.d"), files.network(node),
+                Path.of("/opt/cni/bin"), files.cniPlugins());
+    }
+
+    /**
      * Returns the CRI settings with which a node uses the engine.
      *
      * @param logs the directory for the node's container logs
@@ -188,9 +200,26 @@ public final class EmbeddedEngine {
         new RegistryHostsWriter(settings.registries()).write(files.registries());
         link(files.iptables(), engineBinaries.iptables());
         link(files.ctr(), engineBinaries.ctr());
+        linkCniPlugins(engineBinaries.plugins());
+    }
+
+    /** Keeps a plugin that a Pod has installed in place of the engine's. */
+    private void linkCniPlugins(Path source) throws IOException {
+        var directory = Files.createDirectories(files.cniPlugins());
+        try (var plugins = Files.newDirectoryStream(source, Files::isRegularFile)) {
+            for (var plugin : plugins) {
+                var link = directory.resolve(plugin.getFileName());
+                if (!Files.isRegularFile(link, LinkOption.NOFOLLOW_LINKS)) {
+                    link(link, plugin);
+                }
+            }
+        }
     }
 
     private static void link(Path link, Path target) throws IOException {
+        if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target)) {
+            return; // a running engine may be using it
+        }
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, target);
     }

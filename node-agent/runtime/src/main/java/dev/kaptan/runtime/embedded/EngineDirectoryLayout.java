@@ -102,6 +102,11 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("net").resolve(node);
     }
 
+    /** Returns containerd's CNI plugin directory: links to the engine's, and what Pods add. */
+    Path cniPlugins() {
+        return directory.resolve("cni-plugins");
+    }
+
     /** The directory in which CNI records addresses. */
     Path addresses() {
         return directory.resolve("addresses");

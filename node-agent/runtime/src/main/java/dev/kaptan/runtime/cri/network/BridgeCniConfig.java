@@ -2,6 +2,8 @@ package dev.kaptan.runtime.cri.network;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
@@ -54,6 +56,26 @@ final class BridgeCniConfig {
                         settings.clusterCidr().gateway(),
                         podCidr.first().plus(2),
                         podCidr.first().plus(podCidr.size() - 2));
+    }
+
+    /**
+     * Returns {@code own} with the plugins that add-ons have chained to the bridge in {@code
+     * existing}, or just {@code own} if that is damaged. Returns {@code existing} if it is current.
+     */
+    static String keepingChainedPlugins(String own, String existing) {
+        try {
+            var found = JSON.readTree(existing);
+            if (!found.path("plugins").path(0).path("type").asText().equals("bridge")) {
+                return own;
+            }
+            var merged = (ObjectNode) JSON.readTree(own);
+            ArrayNode plugins = found.get("plugins").deepCopy();
+            plugins.set(0, merged.get("plugins").get(0));
+            merged.set("plugins", plugins);
+            return merged.equals(found) ? existing : merged.toPrettyString();
+        } catch (JsonProcessingException damaged) {
+            return own;
+        }
     }
 
     private static String quoted(String text) {

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class CniBridgeNetwork implements CniNetwork {
 
     private static final Logger LOG = LoggerFactory.getLogger(CniBridgeNetwork.class);
+    private static final String CONFIG_FILE = "10-kaptan.conflist";
 
     private final String node;
     private final CniSettings.Bridge settings;
@@ -63,22 +65,51 @@ public final class CniBridgeNetwork implements CniNetwork {
         }
     }
 
-    /**
-     * Writes the node's CNI configuration. The file is written in place, because containerd does
-     * not notice one that is renamed into the directory.
-     */
+    /** Writes the node's CNI configuration, and keeps the plugins that add-ons have added to it. */
     private void configure(Ipv4Cidr podCidr) {
-        Path file = settings.configDirectory().resolve("10-kaptan.conflist");
-        String text = BridgeCniConfig.text(node, settings, podCidr);
+        Path file = settings.configDirectory().resolve(CONFIG_FILE);
         try {
-
-            if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            String existing = Files.exists(file) ? read(file) : "";
+            String text =
+                    BridgeCniConfig.keepingChainedPlugins(
+                            BridgeCniConfig.text(node, settings, podCidr), existing);
+            if (!text.equals(existing)) {
                 DurableFiles.write(file, text);
             }
         } catch (IOException e) {
-            throw ContainerRuntimeException.of(
-                    Kind.NETWORK, "the Pod network cannot be configured: " + e.getMessage(), e);
+            throw configurationFailure(e);
         }
+    }
+
+    /**
+     * containerd uses the first configuration by name. NetworkPolicies hold only on the bridge, so
+     * that must be ours, or a copy with more plugins.
+     */
+    private void requireBridgeInUse() {
+        try (var files = Files.list(settings.configDirectory())) {
+            var first = files.filter(CniBridgeNetwork::isConfiguration).min(Path::compareTo);
+            if (first.isPresent() && !read(first.get()).contains(settings.bridge())) {
+                throw networkFailure(
+                        "/etc/cni/net.d/%s replaces the Pod network, but only chained CNI plugins are supported"
+                                .formatted(first.get().getFileName()));
+            }
+        } catch (IOException e) {
+            throw configurationFailure(e);
+        }
+    }
+
+    private static boolean isConfiguration(Path file) {
+        return file.toString().matches(".*\\.(conf|conflist|json)") && !Files.isDirectory(file);
+    }
+
+    /** Unlike {@code Files.readString}, accepts a damaged file. */
+    private static String read(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    private static ContainerRuntimeException configurationFailure(IOException cause) {
+        return ContainerRuntimeException.of(
+                Kind.NETWORK, "the Pod network cannot be configured: " + cause.getMessage(), cause);
     }
 
     @Override
@@ -89,6 +120,7 @@ public final class CniBridgeNetwork implements CniNetwork {
         if (!spec.hostPorts().isEmpty() && !rules.canMapPorts()) {
             throw networkFailure("host ports require the iptables command on this host");
         }
+        requireBridgeInUse();
         rules.ensurePeriodically();
     }
 

@@ -1,0 +1,55 @@
+package dev.kaptan.agent.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.runtime.Mount;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+class HostPathRedirectsTest {
+
+    @TempDir private Path host;
+    @TempDir private Path node;
+    private HostPathRedirects redirects;
+
+    @BeforeEach
+    void setUp() {
+        redirects =
+                new HostPathRedirects(
+                        Map.of(
+                                host.resolve("var/log/pods"), node.resolve("logs"),
+                                host.resolve("etc/cni/net.d"), node.resolve("net")));
+    }
+
+    @Test
+    void onlyTheStandardDirectoriesAreTheNodesOwn() {
+        assertThat(redirects.toHostPath(host.resolve("var/log/pods/a")))
+                .isEqualTo(node.resolve("logs/a"));
+        assertThat(redirects.toHostPath(host.resolve("etc/cni/net.d")))
+                .isEqualTo(node.resolve("net"));
+        assertThat(redirects.toHostPath(host.resolve("var/log/pods-old")))
+                .isEqualTo(host.resolve("var/log/pods-old"));
+    }
+
+    @Test
+    void aMountOfAParentShowsTheNodesDirectory() {
+        var parent = Mount.readOnly(host.resolve("etc").toString(), "/host/etc");
+
+        assertThat(redirects.hasDirectoriesIn(parent)).isTrue();
+        assertThat(redirects.mountsInside(parent))
+                .containsExactly(
+                        Mount.readOnly(node.resolve("net").toString(), "/host/etc/cni/net.d"));
+        assertThat(host.resolve("etc/cni/net.d")).as("the mount point").isDirectory();
+    }
+
+    @Test
+    void aMountOfTheRootOrOfAnotherDirectoryShowsTheHost() {
+        assertThat(redirects.hasDirectoriesIn(Mount.readOnly("/", "/host"))).isFalse();
+        assertThat(redirects.hasDirectoriesIn(Mount.readOnly(host + "/etc/ssl", "/ssl"))).isFalse();
+    }
+}
