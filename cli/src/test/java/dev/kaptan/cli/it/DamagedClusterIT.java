@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /** Tests what a user is told, and can still do, on a full disk and after the loss of a key. */
+@Tag("robustness")
+@Tag("executable")
 @EnabledIf(
         value = "dev.kaptan.cli.it.LoopFileSystem#isSupported",
         disabledReason = "needs root and loop devices")

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,8 @@ import java.time.Duration;
  * Uses the CLI as an unprivileged user whose Docker context names an engine in a simulated VM. The
  * tests after the tutorial share one cluster.
  */
+@Tag("robustness")
+@Tag("executable")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DockerDesktopIT {
 
