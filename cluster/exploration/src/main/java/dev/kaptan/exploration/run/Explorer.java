@@ -151,7 +151,10 @@ public final class Explorer {
         return all.contains(null) ? null : all.getFirst();
     }
 
-    /** Returns the faults at the writes that occur in two runs. The others depend on timing. */
+    /**
+     * Returns the faults at the writes that occur in two complete runs. The others depend on
+     * timing.
+     */
     public List<Fault> faults(Scenario scenario) {
         if (reference(scenario).failure() != null) {
             return List.of();
@@ -159,8 +162,15 @@ public final class Explorer {
         if (referenceOf(scenario).runs.size() < 2) {
             repeat(scenario);
         }
-        var all = referenceOf(scenario).runs;
-        return all.getFirst().points().stream().filter(all.getLast().points()::contains).toList();
+        // The earliest run may have ended during a pause of the operator, as at a cold start.
+        var first = referenceOf(scenario).first();
+        var goal = like(scenario);
+        var other =
+                referenceOf(scenario).runs.reversed().stream()
+                        .filter(run -> run != first && run.problem(goal) == null)
+                        .findFirst()
+                        .orElse(first);
+        return first.points().stream().filter(other.points()::contains).toList();
     }
 
     /** Runs a scenario once more without a fault, and learns from the outcome. */

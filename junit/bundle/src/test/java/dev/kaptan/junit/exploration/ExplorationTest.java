@@ -67,6 +67,27 @@ class ExplorationTest {
                         "operator: has started");
     }
 
+    /** A cold JVM or a busy host can pause an operator for longer than a run waits. */
+    @Test
+    void aWriteThatTheFirstRunMissedGetsItsFaults() {
+        var runs = new AtomicInteger();
+        var exploration =
+                Explorations.of(
+                                (operator, greeting) -> {
+                                    operator.setStatus(greeting, "done");
+                                    if (runs.get() == 1) {
+                                        Thread.sleep(Duration.ofMinutes(1));
+                                    }
+                                    operator.ensure("ada");
+                                })
+                        .beforeEachRun(cluster -> runs.incrementAndGet())
+                        .timeout(SHORT)
+                        .budget(2);
+
+        assertThat(explore(exploration))
+                .containsEntry("restart before create configmaps ada", Explorations.PASSED);
+    }
+
     @Test
     void theBudgetBoundsTheRuns() {
         var results = explore(SeededBug.STATUS_BEFORE_THE_WORK.exploration(true).budget(2));
