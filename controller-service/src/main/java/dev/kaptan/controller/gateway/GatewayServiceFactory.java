@@ -60,6 +60,7 @@ final class GatewayServiceFactory {
                 .endMetadata()
                 .editOrNewSpec()
                 .withType("LoadBalancer")
+                .withIpFamilyPolicy("PreferDualStack")
                 .withExternalTrafficPolicy("Local") // preserves the client's source IP
                 .withLoadBalancerIP(requestedAddress(gateway))
                 .withPorts(ports)

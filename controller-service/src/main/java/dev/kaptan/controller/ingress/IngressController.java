@@ -152,6 +152,7 @@ public final class IngressController implements ControlLoop {
                 .endMetadata()
                 .withNewSpec()
                 .withType("LoadBalancer")
+                .withIpFamilyPolicy("PreferDualStack")
                 .withExternalTrafficPolicy("Local") // preserves the client's source IP
                 .addNewPort()
                 .withName("http")

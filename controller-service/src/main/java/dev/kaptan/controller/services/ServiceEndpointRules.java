@@ -1,17 +1,16 @@
 package dev.kaptan.controller.services;
 
+import dev.kaptan.client.meta.PodIps;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.Service;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Queries on Services and Pods that the Endpoints and EndpointSlice controllers share. */
 public final class ServiceEndpointRules {
@@ -46,24 +45,13 @@ public final class ServiceEndpointRules {
                 : spec.getIpFamilies().stream().map(IpFamily::named).toList();
     }
 
-    /** Returns the addresses in a Pod's status. */
-    static List<String> podIps(Pod pod) {
-        var status = pod.getStatus();
-        if (status == null) {
-            return List.of();
-        }
-        return status.getPodIPs().isEmpty()
-                ? Stream.ofNullable(status.getPodIP()).toList()
-                : status.getPodIPs().stream().map(PodIP::getIp).filter(Objects::nonNull).toList();
-    }
-
     /**
      * Returns the Pod's IP of a family in canonical form, or null if it has none that an endpoint
      * may have. A host-network Pod can have a loopback or link-local IP, which would make the
      * Service's whole endpoints object invalid.
      */
     public static @Nullable String endpointIp(Pod pod, IpFamily family) {
-        for (var ip : podIps(pod)) {
+        for (var ip : PodIps.of(pod)) {
             var address = IpFamily.of(ip) == family ? IpAddress.parseOrNull(ip) : null;
             if (address != null
                     && !address.loopback()

@@ -4,6 +4,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.meta.PodIps;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -28,7 +29,7 @@ public final class ServicePodEventHandler implements InformerEventHandler<Pod> {
 
     @Override
     public void added(Pod pod) {
-        if (!ServiceEndpointRules.podIps(pod).isEmpty()) {
+        if (!PodIps.of(pod).isEmpty()) {
             enqueueServices(pod);
         }
     }
@@ -50,7 +51,7 @@ public final class ServicePodEventHandler implements InformerEventHandler<Pod> {
     private static List<@Nullable Object> endpointFields(Pod pod) {
         return Arrays.<@Nullable Object>asList(
                 pod.getMetadata().getLabels(),
-                ServiceEndpointRules.podIps(pod),
+                PodIps.of(pod),
                 pod.getSpec().getNodeName(),
                 PodStatusQueries.isReady(pod),
                 PodStatusQueries.isFinished(pod),

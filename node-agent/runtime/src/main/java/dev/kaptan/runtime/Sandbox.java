@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A sandbox as reported by the runtime.
@@ -41,5 +44,10 @@ public record Sandbox(
             Map<String, String> labels,
             Instant createdAt) {
         this(id, pod, attempt, running, ip, null, labels, createdAt);
+    }
+
+    /** Returns its addresses, the primary one first. */
+    public List<String> ips() {
+        return Stream.of(ip, secondaryIp).filter(Objects::nonNull).toList();
     }
 }

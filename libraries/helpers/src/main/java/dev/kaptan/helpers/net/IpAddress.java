@@ -155,8 +155,13 @@ public final class IpAddress {
 
     /** Returns the address that is {@code distance} higher, wrapping around after the last one. */
     public IpAddress plus(BigInteger distance) {
-        byte[] sum = new BigInteger(1, bytes).add(distance).setBit(bits()).toByteArray();
+        byte[] sum = number().add(distance).setBit(bits()).toByteArray();
         return new IpAddress(Arrays.copyOfRange(sum, sum.length - bytes.length, sum.length));
+    }
+
+    /** Returns the address as an unsigned number. */
+    public BigInteger number() {
+        return new BigInteger(1, bytes);
     }
 
     public int bits() {
@@ -174,6 +179,11 @@ public final class IpAddress {
     /** Converts an IPv4-mapped IPv6 address to IPv4. Returns any other address unchanged. */
     public IpAddress unmapped() {
         return isIpv4Mapped() ? new IpAddress(Arrays.copyOfRange(bytes, 12, 16)) : this;
+    }
+
+    /** Converts an {@link InetAddress}, without its zone. */
+    public static IpAddress of(InetAddress address) {
+        return new IpAddress(address.getAddress());
     }
 
     /** Converts to an {@link InetAddress}. An IPv4-mapped IPv6 address becomes an IPv4 address. */

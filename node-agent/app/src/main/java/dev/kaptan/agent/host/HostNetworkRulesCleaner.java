@@ -1,5 +1,7 @@
 package dev.kaptan.agent.host;
 
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import dev.kaptan.network.proxy.ServiceProxy;
@@ -39,6 +41,7 @@ public final class HostNetworkRulesCleaner {
      *
      * @param engine the container engine that runs a privileged helper container; null when running
      *     as root
+     * @param podNetwork one CIDR, or one of each IP family with a comma between them
      * @param scratch a directory that has the same path for this process and the engine
      * @param tools the directory of the {@link NetworkToolsFetcher}
      * @throws IOException if the rules or routes cannot be removed
@@ -67,7 +70,15 @@ public final class HostNetworkRulesCleaner {
             String podNetwork,
             List<String> serviceNetworks)
             throws IOException, InterruptedException {
-        PodRouteController.remove(host, table, podNetwork);
-        ServiceProxy.remove(host, table, podNetwork, serviceNetworks);
+        for (var pods : IpPrefix.parseOnePerFamily(podNetwork)) {
+            PodRouteController.remove(host, table, pods.toString());
+            ServiceProxy.remove(
+                    host,
+                    table,
+                    pods.toString(),
+                    serviceNetworks.stream()
+                            .filter(each -> IpFamily.of(each) == pods.family())
+                            .toList());
+        }
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.PodResources;
+import dev.kaptan.client.meta.PodIps;
 import dev.kaptan.client.resource.PodQos;
 
 import io.fabric8.kubernetes.api.model.HostIP;
@@ -15,8 +16,6 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Generates the status of a Pod. */
 public final class PodStatusGenerator {
@@ -89,17 +88,7 @@ public final class PodStatusGenerator {
             return input.hostIps();
         }
         var sandbox = input.view().observed().latestSandbox();
-        if (sandbox != null && sandbox.ip() != null) {
-            return Stream.of(sandbox.ip(), sandbox.secondaryIp()).filter(Objects::nonNull).toList();
-        }
-        var old = pod.getStatus();
-        if (old == null || old.getPodIP() == null) {
-            return List.of();
-        }
-        return Stream.concat(
-                        Stream.of(old.getPodIP()),
-                        old.getPodIPs().stream().skip(1).map(PodIP::getIp))
-                .toList();
+        return sandbox != null && sandbox.ip() != null ? sandbox.ips() : PodIps.of(pod);
     }
 
     private static void addReason(PodStatusBuilder status, PodStatusInput input, String phase) {

@@ -231,9 +231,7 @@ public final class PodActionExecutor {
         if (sandbox != null) {
             // Only now, so that a low CPU limit does not slow the sandbox's start.
             cgroups.beginLimiting(pod, sandbox);
-        }
-        if (sandbox != null && sandbox.ip() != null) {
-            network.get().admit(pod, sandbox.ip());
+            sandbox.ips().forEach(address -> network.get().admit(pod, address));
         }
     }
 
@@ -247,7 +245,7 @@ public final class PodActionExecutor {
         }
         recordRestart(observed, name, workerState);
         try {
-            requirePolicies(pod, name, sandbox.ip());
+            sandbox.ips().forEach(address -> requirePolicies(pod, name, address));
             for (var omission : host.writeManagedFiles(pod, sandbox.ip())) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
@@ -269,8 +267,8 @@ public final class PodActionExecutor {
      * Rejects the container start if the node cannot enforce the NetworkPolicies that select the
      * Pod.
      */
-    private void requirePolicies(Pod pod, String container, @Nullable String address) {
-        var failure = address == null ? null : network.get().enforcePolicies(pod, address);
+    private void requirePolicies(Pod pod, String container, String address) {
+        var failure = network.get().enforcePolicies(pod, address);
         if (failure != null) {
             var message =
                     "a NetworkPolicy selects this Pod, and the node cannot enforce it: " + failure;

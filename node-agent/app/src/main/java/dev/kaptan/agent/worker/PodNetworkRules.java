@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Installs the host's nftables rules for individual Pods. */
+/** Installs the host's nftables rules for individual Pods, one address at a time. */
 public interface PodNetworkRules {
 
     /** A no-op implementation, for hosts where this agent does not manage network rules. */

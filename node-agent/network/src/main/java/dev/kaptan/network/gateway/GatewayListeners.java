@@ -11,7 +11,7 @@ import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.StreamRouter;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
-import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ final class GatewayListeners {
     private final ObjectKey service;
     private final HttpProxyServer server;
 
-    private final ServiceProxy serviceProxy;
+    private final HostProxyRegistry serviceProxy;
     private final Map<Port, OpenPort> ports = new HashMap<>();
     private List<String> addresses = List.of();
 
@@ -85,7 +85,7 @@ final class GatewayListeners {
      *
      * @param service the Gateway's Service, whose traffic is routed to the listeners
      */
-    GatewayListeners(ObjectKey service, HttpProxyServer server, ServiceProxy serviceProxy) {
+    GatewayListeners(ObjectKey service, HttpProxyServer server, HostProxyRegistry serviceProxy) {
 
         this.service = service;
         this.server = server;

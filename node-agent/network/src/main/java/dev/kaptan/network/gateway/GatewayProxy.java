@@ -21,7 +21,7 @@ import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.StreamRouter;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.http.TlsSecretCache;
-import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
 
@@ -62,7 +62,7 @@ public final class GatewayProxy implements AutoCloseable {
     private final SharedInformers informers;
     private final Supplier<SharedInformers> clusterInformers;
     private final @Nullable TlsSecretCache secrets;
-    private final ServiceProxy serviceProxy;
+    private final HostProxyRegistry serviceProxy;
     private final NetworkPolicyCheck policyCheck;
     private final WarningEventReporter warningEvents;
     private final ObjectIsolation<HasMetadata> isolation;
@@ -88,7 +88,7 @@ public final class GatewayProxy implements AutoCloseable {
             @Nullable TlsSecretCache secrets,
             ControllerFactory controllers,
             EventRecorder events,
-            ServiceProxy serviceProxy,
+            HostProxyRegistry serviceProxy,
             NetworkPolicyCheck policyCheck) {
         this.informers = informers;
         this.clusterInformers = clusterInformers;
@@ -271,7 +271,7 @@ public final class GatewayProxy implements AutoCloseable {
             }
             var server =
                     new HttpProxyServer(pods, policyCheck)
-                            .listeningAt(serviceProxy.bridgeAddress());
+                            .listeningAt(serviceProxy.bridgeAddresses());
             now = new ActiveProxy(server, new HashMap<>());
             activeProxy = now;
         }

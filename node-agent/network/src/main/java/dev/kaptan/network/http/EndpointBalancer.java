@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.proxy.EndpointSliceIndex;
 import dev.kaptan.plugin.cache.ObjectKey;
 
@@ -97,12 +98,22 @@ public final class EndpointBalancer implements BackendSelector {
     private List<BackendEndpoint> servers(ServiceBackend serviceBackend) {
         var service = services.store().get(serviceBackend.service());
         var port = service == null ? null : serviceBackend.portOf(service);
-        return port == null
-                ? List.of()
-                : EndpointSliceIndex.of(slices, serviceBackend.service()).stream()
+        if (service == null || port == null) {
+            return List.of();
+        }
+        var all =
+                EndpointSliceIndex.of(slices, serviceBackend.service()).stream()
                         .filter(slice -> !"FQDN".equals(slice.getAddressType()))
                         .flatMap(slice -> servers(slice, port))
                         .toList();
+        // A dual-stack Service lists each Pod twice.
+        var families = service.getSpec().getIpFamilies();
+        var primary =
+                all.stream()
+                        .filter(each ->
+                                families.indexOf(IpFamily.of(each.address()).toString()) == 0)
+                        .toList();
+        return primary.isEmpty() ? all : primary;
     }
 
     private static Stream<BackendEndpoint> servers(EndpointSlice slice, ServicePort desired) {

@@ -1,5 +1,7 @@
 package dev.kaptan.network.http;
 
+import dev.kaptan.helpers.net.IpAddress;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -31,7 +33,7 @@ interface ExternalNameResolver {
     default ExternalNameResolver allowedBy(NetworkPolicyCheck policies) {
         return (name, port) -> {
             var address = resolve(name, port);
-            if (!policies.allows(address.getHostAddress(), port)) {
+            if (!policies.allows(IpAddress.of(address).toString(), port)) {
                 throw new ConnectException("a NetworkPolicy blocks " + name);
             }
             return address;

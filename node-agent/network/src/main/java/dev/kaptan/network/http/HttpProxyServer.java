@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +52,7 @@ public final class HttpProxyServer implements AutoCloseable {
     private final Map<EventExecutor, BackendPool> pools = new HashMap<>();
     private final Map<Integer, ProxyListener> open = new ConcurrentHashMap<>();
     private final Map<Integer, ProxyListener> openUdp = new ConcurrentHashMap<>();
-    private volatile @Nullable String bridgeAddress;
+    private volatile List<String> bridgeAddresses = List.of();
 
     /**
      * Creates the proxy.
@@ -87,10 +88,10 @@ public final class HttpProxyServer implements AutoCloseable {
     }
 
     /**
-     * Sets an additional listen address, which Pods can reach, for servers opened after this call.
+     * Sets additional listen addresses, which Pods can reach, for servers opened after this call.
      */
-    public HttpProxyServer listeningAt(String address) {
-        bridgeAddress = address;
+    public HttpProxyServer listeningAt(List<String> addresses) {
+        bridgeAddresses = List.copyOf(addresses);
         return this;
     }
 
@@ -193,7 +194,7 @@ public final class HttpProxyServer implements AutoCloseable {
                             router, secure, backendSelector, pool, waiting, budget, bodyTimeout));
         });
         try {
-            var listener = new ProxyListener(loops, contexts, udp, setUp, bridgeAddress);
+            var listener = new ProxyListener(loops, contexts, udp, setUp, bridgeAddresses);
             (udp ? openUdp : open).put(listener.port(), listener);
             return listener.port();
         } catch (IOException e) {

@@ -40,20 +40,20 @@ final class ProxyListener {
     private final ChannelGroup channels;
     private final AbstractBootstrap<?, ?> bootstrap;
     private final int port;
-    private final @Nullable RetryingSocketBinder bridge;
+    private final List<RetryingSocketBinder> bridge;
 
     /**
      * Starts listening.
      *
      * @param setUp adds the handlers to a client's connection, or to a UDP socket
-     * @param bridgeAddress a second address, which the host may not have yet
+     * @param bridgeAddresses further addresses, which the host may not have yet
      */
     ProxyListener(
             EventLoopGroup loops,
             Map<EventExecutor, ProxyContext> contexts,
             boolean udp,
             BiConsumer<Channel, ProxyContext> setUp,
-            @Nullable String bridgeAddress)
+            List<String> bridgeAddresses)
             throws IOException {
         this.contexts = contexts;
         this.setUp = setUp;
@@ -71,11 +71,12 @@ final class ProxyListener {
         var loopback = bind(new InetSocketAddress("127.0.0.1", 0));
         this.port = ((InetSocketAddress) loopback.localAddress()).getPort();
         this.bridge =
-                bridgeAddress == null
-                        ? null
-                        : RetryingSocketBinder.start(
-                                new InetSocketAddress(bridgeAddress, port),
-                                address -> bind(address)::close);
+                bridgeAddresses.stream()
+                        .map(each ->
+                                RetryingSocketBinder.start(
+                                        new InetSocketAddress(each, port),
+                                        address -> bind(address)::close))
+                        .toList();
     }
 
     int port() {
@@ -136,9 +137,7 @@ final class ProxyListener {
     }
 
     void close() {
-        if (bridge != null) {
-            bridge.close();
-        }
+        bridge.forEach(RetryingSocketBinder::close);
         channels.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
 }

@@ -20,7 +20,7 @@ import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
-import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
@@ -71,7 +71,7 @@ public final class IngressProxy implements AutoCloseable {
     private final @Nullable ReferencedObjects<Secret> authSecrets;
     private final WarningEventReporter warningEvents;
     private final ObjectIsolation<HasMetadata> isolation;
-    private final ServiceProxy serviceProxy;
+    private final HostProxyRegistry serviceProxy;
     private final NetworkPolicyCheck policyCheck;
     private final Informer<Ingress> ingresses;
     private final Controller<SyncKey> controller;
@@ -104,7 +104,7 @@ public final class IngressProxy implements AutoCloseable {
             @Nullable TlsSecretCache secrets,
             ControllerFactory controllers,
             EventRecorder events,
-            ServiceProxy serviceProxy,
+            HostProxyRegistry serviceProxy,
             NetworkPolicyCheck policyCheck) {
         this.informers = informers;
         this.warningEvents = new WarningEventReporter(events::warning, InstantSource.system());
@@ -275,7 +275,7 @@ public final class IngressProxy implements AutoCloseable {
     private HttpProxyServer serve(BackendSelector backends) {
         var started =
                 new HttpProxyServer(backends, policyCheck)
-                        .listeningAt(serviceProxy.bridgeAddress());
+                        .listeningAt(serviceProxy.bridgeAddresses());
         int http = started.open(this::route, null);
         int https =
                 started.open(

@@ -5,7 +5,11 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.InformerRegistration;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.meta.PodIps;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.event.WarningEventReporter;
+import dev.kaptan.network.proxy.IpAddresses;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.ProxySettings;
@@ -28,10 +32,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Watches the cluster's NetworkPolicies and supplies their rules. Pods and namespaces are watched
- * only while a policy exists.
+ * Watches the cluster's NetworkPolicies and supplies their rules for one IP family. Pods and
+ * namespaces are watched only while a policy exists.
  */
 public final class NetworkPolicyRuleSource implements NftRuleSource {
 
@@ -67,6 +72,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     }
 
     private final Supplier<SharedInformers> clusterInformers;
+    private final IpFamily family;
     private final Set<String> nodes;
     private final List<String> dnsAddresses;
     private final String proxyAddress;
@@ -102,6 +108,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
             WarningEventReporter.WarningSink warnings,
             InstantSource clock) {
         this.clusterInformers = clusterInformers;
+        this.family = settings.family();
         this.nodes = settings.nodes();
         var dns = settings.dns();
         this.dnsAddresses =
@@ -123,7 +130,8 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
                         markChanged(
                                 changedPolicies,
                                 ObjectKey.of(policy),
-                                ParsedNetworkPolicy.of(policy, reason -> warn(policy, reason)));
+                                ParsedNetworkPolicy.of(
+                                        policy, family, reason -> warn(policy, reason)));
                     }
 
                     @Override
@@ -222,16 +230,17 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     }
 
     private @Nullable PolicyPod facts(Pod pod, @Nullable String address) {
-        var status = pod.getStatus();
-        var known = status == null ? null : status.getPodIP();
-        return PolicyPod.of(pod, address == null ? known : address, nodes);
+        var addresses =
+                IpAddresses.select(
+                        family, address == null ? PodIps.of(pod).stream() : Stream.of(address));
+        return PolicyPod.of(pod, addresses.isEmpty() ? null : addresses.getFirst(), nodes);
     }
 
     /**
      * Returns whether policies let the host's HTTP proxy connect to a Pod. The kernel checks the
      * connection from a client to the proxy.
      *
-     * @param server the Pod's IP address
+     * @param server the Pod's IP address in any spelling; one of the other family is allowed
      */
     public boolean allows(String server, int port) {
         if (policies.store().size() == 0) {
@@ -243,7 +252,15 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
             return known;
         }
         synchronized (this) {
-            return proxyVerdicts.computeIfAbsent(key, _ -> planner.admitsProxy(server, port));
+            var parsed = IpPrefix.parseLenient(server + "/0");
+            return proxyVerdicts.computeIfAbsent(
+                    key,
+                    _ ->
+                            planner.admitsProxy(
+                                    parsed == null
+                                            ? server
+                                            : parsed.address().unmapped().toString(),
+                                    port));
         }
     }
 

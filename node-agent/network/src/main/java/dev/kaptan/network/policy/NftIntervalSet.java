@@ -2,31 +2,38 @@ package dev.kaptan.network.policy;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.network.proxy.IpAddresses;
 import dev.kaptan.network.proxy.NftObject;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An nftables interval set of addresses or ports, shared by all rules with the same ranges. */
 final class NftIntervalSet implements NftObject {
 
     /** A range with inclusive bounds. */
-    record Range(long first, long last) {
+    record Range(BigInteger first, BigInteger last) {
 
         static final Range ALL_PORTS = new Range(0, 65_535);
 
+        Range(int first, int last) {
+            this(BigInteger.valueOf(first), BigInteger.valueOf(last));
+        }
+
         /** Parses CIDR notation. */
         static Range of(String cidr) {
-            return new Range(number(Ipv4Addresses.first(cidr)), number(Ipv4Addresses.last(cidr)));
+            return new Range(number(IpAddresses.first(cidr)), number(IpAddresses.last(cidr)));
         }
 
         /** Returns the range in nftables syntax. */
-        String text(LongFunction<String> format) {
-            return first == last
+        String text(Function<BigInteger, String> format) {
+            return first.equals(last)
                     ? format.apply(first)
                     : format.apply(first) + "-" + format.apply(last);
         }
@@ -34,14 +41,14 @@ final class NftIntervalSet implements NftObject {
         /** Returns this range minus the others. */
         List<Range> without(List<Range> others) {
             var rest = new ArrayList<Range>();
-            long next = first;
+            var next = first;
             for (var hole : merged(others)) {
-                if (next <= last && next < hole.first) {
-                    rest.add(new Range(next, Math.min(last, hole.first - 1)));
+                if (next.compareTo(last) <= 0 && next.compareTo(hole.first) < 0) {
+                    rest.add(new Range(next, last.min(hole.first.subtract(BigInteger.ONE))));
                 }
-                next = Math.max(next, hole.last + 1);
+                next = next.max(hole.last.add(BigInteger.ONE));
             }
-            if (next <= last) {
+            if (next.compareTo(last) <= 0) {
                 rest.add(new Range(next, last));
             }
             return rest;
@@ -53,7 +60,7 @@ final class NftIntervalSet implements NftObject {
     private final String elements;
     private final String name;
 
-    private NftIntervalSet(String type, List<Range> ranges, LongFunction<String> format) {
+    private NftIntervalSet(String type, List<Range> ranges, Function<BigInteger, String> format) {
         this.type = type;
         this.ranges = merged(ranges);
         this.elements =
@@ -62,27 +69,29 @@ final class NftIntervalSet implements NftObject {
     }
 
     /** Creates an address set from one or more ranges, which may overlap. */
-    static NftIntervalSet ofAddresses(List<Range> ranges) {
-        return new NftIntervalSet("ipv4_addr", ranges, Ipv4Addresses::text);
+    static NftIntervalSet ofAddresses(IpFamily family, List<Range> ranges) {
+        return new NftIntervalSet(
+                "ipv4_addr", ranges, number -> IpAddresses.numbered(family, number).toString());
     }
 
     /** Creates a port set from one or more ranges, which may overlap. */
     static NftIntervalSet ofPorts(List<Range> ranges) {
-        return new NftIntervalSet("inet_service", ranges, Long::toString);
+        return new NftIntervalSet("inet_service", ranges, BigInteger::toString);
     }
 
-    /** Converts an IPv4 address to an unsigned number. */
-    static long number(String address) {
-        return Integer.toUnsignedLong(Ipv4Addresses.number(address));
+    /** Converts an address to an unsigned number. */
+    static BigInteger number(String address) {
+        return IpAddress.parse(address).number();
     }
 
     /** Sorts and merges the ranges, because nftables rejects overlapping elements. */
     static List<Range> merged(List<Range> ranges) {
         var merged = new ArrayList<Range>();
-        for (var range : ranges.stream().sorted(Comparator.comparingLong(Range::first)).toList()) {
-            if (merged.isEmpty() || merged.getLast().last() + 1 < range.first()) {
+        for (var range : ranges.stream().sorted(Comparator.comparing(Range::first)).toList()) {
+            if (merged.isEmpty()
+                    || merged.getLast().last().add(BigInteger.ONE).compareTo(range.first()) < 0) {
                 merged.add(range);
-            } else if (merged.getLast().last() < range.last()) {
+            } else if (merged.getLast().last().compareTo(range.last()) < 0) {
                 merged.add(new Range(merged.removeLast().first(), range.last()));
             }
         }
@@ -94,18 +103,19 @@ final class NftIntervalSet implements NftObject {
         return ranges;
     }
 
-    boolean contains(long value) {
+    boolean contains(BigInteger value) {
         int low = 0;
         int high = ranges.size() - 1;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (ranges.get(middle).last() < value) {
+            if (ranges.get(middle).last().compareTo(value) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return ranges.get(low).first() <= value && value <= ranges.get(low).last();
+        return ranges.get(low).first().compareTo(value) <= 0
+                && value.compareTo(ranges.get(low).last()) <= 0;
     }
 
     /** Returns the operand for a rule: a literal for a single range, otherwise a set reference. */

@@ -4,10 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.Objects.requireNonNullElseGet;
 
 import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.policy.NftIntervalSet.Range;
 import dev.kaptan.network.policy.PolicyRule.RulePeer;
 import dev.kaptan.network.policy.PolicyRule.RulePort;
-import dev.kaptan.network.proxy.Ipv4Addresses;
+import dev.kaptan.network.proxy.IpAddresses;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -48,11 +49,13 @@ record ParsedNetworkPolicy(
      * Parses a policy. If its rules are too large or invalid, the result denies all traffic in the
      * policy's directions. If it cannot be read at all, it isolates its whole namespace.
      *
+     * @param family the family of the CIDRs that count
      * @param rejected receives the reason when the rules are rejected
      */
-    static ParsedNetworkPolicy of(NetworkPolicy policy, Consumer<String> rejected) {
+    static ParsedNetworkPolicy of(
+            NetworkPolicy policy, IpFamily family, Consumer<String> rejected) {
         try {
-            return parse(policy, rejected);
+            return parse(policy, family, rejected);
         } catch (RuntimeException e) {
             rejected.accept(
                     "it cannot be read, so it selects all Pods (%s)".formatted(e.getMessage()));
@@ -67,7 +70,8 @@ record ParsedNetworkPolicy(
         }
     }
 
-    private static ParsedNetworkPolicy parse(NetworkPolicy policy, Consumer<String> rejected) {
+    private static ParsedNetworkPolicy parse(
+            NetworkPolicy policy, IpFamily family, Consumer<String> rejected) {
         var namespace = policy.getMetadata().getNamespace();
         var spec = requireNonNullElseGet(policy.getSpec(), NetworkPolicySpec::new);
         var pods = validated(spec.getPodSelector());
@@ -78,7 +82,9 @@ record ParsedNetworkPolicy(
             rules.forEach((direction, some) ->
                     allowed.put(
                             direction,
-                            some.stream().map(rule -> parseRule(namespace, rule)).toList()));
+                            some.stream()
+                                    .map(rule -> parseRule(namespace, family, rule))
+                                    .toList()));
             var whole = new ParsedNetworkPolicy(namespace, pods, allowed);
             PolicyLimits.require(
                     whole.groups().distinct().count(),
@@ -123,15 +129,16 @@ record ParsedNetworkPolicy(
                 "peers, ports and selector terms");
     }
 
-    private static PolicyRule parseRule(String namespace, SpecRule rule) {
+    private static PolicyRule parseRule(String namespace, IpFamily family, SpecRule rule) {
         return new PolicyRule(
                 rule.peers().isEmpty()
                         ? List.of(new RulePeer.AnyPeer())
-                        : peers(namespace, rule.peers()),
+                        : peers(namespace, family, rule.peers()),
                 ports(rule.ports()));
     }
 
-    private static List<RulePeer> peers(String namespace, List<NetworkPolicyPeer> peers) {
+    private static List<RulePeer> peers(
+            String namespace, IpFamily family, List<NetworkPolicyPeer> peers) {
         var ranges = new ArrayList<Range>();
         var selectors = new ArrayList<NftPodSet.PeerSelector>();
         for (var peer : peers) {
@@ -143,8 +150,9 @@ record ParsedNetworkPolicy(
                                 namespaces == null ? null : validated(namespaces),
                                 validated(peer.getPodSelector())));
             } else {
-                ranges(List.of(block.getCidr()))
-                        .forEach(range -> ranges.addAll(range.without(ranges(block.getExcept()))));
+                ranges(family, List.of(block.getCidr()))
+                        .forEach(range ->
+                                ranges.addAll(range.without(ranges(family, block.getExcept()))));
             }
         }
         var merged = new ArrayList<RulePeer>();
@@ -152,14 +160,13 @@ record ParsedNetworkPolicy(
             merged.add(new RulePeer.PodPeer(NftPodSet.SelectorSet.of(namespace, selectors)));
         }
         if (!ranges.isEmpty()) {
-            merged.add(new RulePeer.IpBlockPeer(NftIntervalSet.ofAddresses(ranges)));
+            merged.add(new RulePeer.IpBlockPeer(NftIntervalSet.ofAddresses(family, ranges)));
         }
         return merged;
     }
 
-    /** Converts CIDRs to address ranges. Ignores IPv6 CIDRs, because Pod traffic is IPv4 only. */
-    private static List<Range> ranges(List<String> cidrs) {
-        return Ipv4Addresses.disjoint(cidrs).stream().map(Range::of).toList();
+    private static List<Range> ranges(IpFamily family, List<String> cidrs) {
+        return IpAddresses.disjoint(family, cidrs).stream().map(Range::of).toList();
     }
 
     private static List<RulePort> ports(List<NetworkPolicyPort> ports) {

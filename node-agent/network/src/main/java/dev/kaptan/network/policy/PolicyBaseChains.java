@@ -1,6 +1,7 @@
 package dev.kaptan.network.policy;
 
 import dev.kaptan.network.proxy.NftObject;
+import dev.kaptan.network.proxy.NftSyntax;
 
 /**
  * The nftables base chains that filter Pod traffic to other Pods and to the host, after Service
@@ -28,7 +29,7 @@ record PolicyBaseChains() implements NftObject {
     @Override
     public String create(String table) {
         return """
-        table %s {
+        table %1$s {
           map arriving { type ipv4_addr : verdict; }
           map leaving { type ipv4_addr : verdict; }
           set dns_clients { type ipv4_addr . inet_proto; }
@@ -47,6 +48,7 @@ record PolicyBaseChains() implements NftObject {
           chain policies {
             type filter hook forward priority filter
             ct state established,related accept
+            %2$s
             ip saddr . ip daddr @hairpin accept
             jump leave
             jump arrive
@@ -54,13 +56,14 @@ record PolicyBaseChains() implements NftObject {
           chain policies_input {
             type filter hook input priority filter
             ct state established,related accept
+            %2$s
             ip daddr . ip protocol . th dport @dns_server ip saddr . ip protocol @dns_clients accept
             ip daddr . ip protocol . th dport @http_proxies ip saddr @proxy_restricted goto leave_for_proxy
             jump leave
           }
         }
         """
-                .formatted(table);
+                .formatted(table, NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY);
     }
 
     @Override

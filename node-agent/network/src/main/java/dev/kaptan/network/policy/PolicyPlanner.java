@@ -8,6 +8,7 @@ import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -258,7 +259,7 @@ final class PolicyPlanner {
         }
         elements.add(NftElement.of(PolicyBaseChains.PROXY_RESTRICTED, client.address()));
         for (var ports : proxyPorts(egress)) {
-            var key = client.address() + " . " + ports.text(Long::toString);
+            var key = client.address() + " . " + ports.text(BigInteger::toString);
             elements.add(NftElement.of(PolicyBaseChains.PROXY_CLIENTS, key));
         }
         return elements;

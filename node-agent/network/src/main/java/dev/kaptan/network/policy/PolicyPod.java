@@ -2,8 +2,6 @@ package dev.kaptan.network.policy;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
-
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -18,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The fields of a Pod that NetworkPolicies depend on.
  *
- * @param address the Pod's IPv4 address
+ * @param address the Pod's address in the family of the table
  * @param local whether the Pod runs on this host, which then enforces its policies
  */
 record PolicyPod(
@@ -46,7 +44,7 @@ record PolicyPod(
     /**
      * Extracts the policy-relevant fields of a Pod.
      *
-     * @param address the Pod IP, or null if it has none yet
+     * @param address the canonical Pod IP, or null if it has none yet
      * @param nodes the names of this host's Nodes
      * @return null if the Pod has no IP, uses the host network, or has terminated (its IP may have
      *     been reused)
@@ -55,7 +53,6 @@ record PolicyPod(
         var spec = pod.getSpec();
         var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if (address == null
-                || !Ipv4Addresses.isAddress(address)
                 || Boolean.TRUE.equals(spec.getHostNetwork())
                 || "Succeeded".equals(phase)
                 || "Failed".equals(phase)) {

@@ -1,11 +1,11 @@
 package dev.kaptan.network.policy;
 
 import dev.kaptan.network.policy.NftIntervalSet.Range;
-import dev.kaptan.network.proxy.Ipv4Addresses;
 import dev.kaptan.network.proxy.NftObject;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * One NetworkPolicy rule: allows packets that match one of its peers and one of its ports. Each
  * kind of peer or port is one set, so a rule of any size becomes at most eight nftables rules.
  *
- * @param peers at most one of each kind; empty if the rule has only IPv6 ranges
+ * @param peers at most one of each kind; empty if the rule has only ranges of the other IP family
  * @param ports at most one of each kind and protocol; empty for all ports and protocols
  */
 record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
@@ -87,8 +87,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
                             case RulePeer.PodPeer(var podSet) ->
                                     pod != null && podSet.has(pod, namespaceLabels);
                             case RulePeer.IpBlockPeer(var addresses) ->
-                                    Ipv4Addresses.isAddress(address)
-                                            && addresses.contains(NftIntervalSet.number(address));
+                                    addresses.contains(NftIntervalSet.number(address));
                         });
     }
 
@@ -105,7 +104,8 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
                                 switch (port) {
                                     case RulePort.NumericPorts(var desired, var numericPorts) ->
                                             desired.equals(protocol)
-                                                    && numericPorts.contains(number);
+                                                    && numericPorts.contains(
+                                                            BigInteger.valueOf(number));
                                     case RulePort.NamedPorts(var podSet) ->
                                             server != null
                                                     && podSet.portsOf(server)

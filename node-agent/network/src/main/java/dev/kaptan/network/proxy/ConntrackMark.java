@@ -1,8 +1,8 @@
 package dev.kaptan.network.proxy;
 
 /**
- * The conntrack mark of UDP flows to an endpoint. The mark is the endpoint's IP address, so one
- * netlink call can delete all flows to a removed endpoint.
+ * The conntrack mark of UDP flows to an endpoint. The mark is the {@link IpAddresses#id} of its
+ * address, so one netlink call can delete all flows to a removed endpoint.
  */
 final class ConntrackMark {
 
@@ -16,6 +16,6 @@ final class ConntrackMark {
 
     /** Returns the mark in nftables syntax. */
     static String of(String address) {
-        return "0x%08x".formatted(Ipv4Addresses.number(address));
+        return "0x%08x".formatted(IpAddresses.id(address));
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +18,7 @@ public final class DockerUserChainRule {
     private static final String CHAIN = "DOCKER-USER";
 
     private final PrivilegedHostAccess host;
+    private final String program;
     private final List<String> rule;
 
     /**
@@ -24,8 +27,10 @@ public final class DockerUserChainRule {
      * @param comment distinguishes the rules of clusters on the same host
      * @param packets the {@code iptables} options that match the packets to accept
      */
-    public DockerUserChainRule(PrivilegedHostAccess host, String comment, List<String> packets) {
+    public DockerUserChainRule(
+            PrivilegedHostAccess host, IpFamily family, String comment, List<String> packets) {
         this.host = host;
+        this.program = family.select("iptables", "ip6tables");
         this.rule = new ArrayList<>(packets);
         rule.addAll(List.of("-m", "comment", "--comment", comment, "-j", "ACCEPT"));
     }
@@ -34,13 +39,16 @@ public final class DockerUserChainRule {
     static DockerUserChainRule ofServices(
             PrivilegedHostAccess host, String table, String podNetwork) {
         return new DockerUserChainRule(
-                host, table, List.of("-d", podNetwork, "-m", "conntrack", "--ctstate", "DNAT"));
+                host,
+                IpFamily.of(podNetwork),
+                table,
+                List.of("-d", podNetwork, "-m", "conntrack", "--ctstate", "DNAT"));
     }
 
     /** Inserts the rule, unless the chain is missing or already has it. */
     public void install() throws InterruptedException {
         if (run("-S", List.of()) && !run("-C", rule) && !run("-I", rule)) {
-            LOG.warn("other hosts cannot reach Pods: iptables rejected a rule for {}", CHAIN);
+            LOG.warn("other hosts cannot reach Pods: {} rejected a rule for {}", program, CHAIN);
         }
     }
 
@@ -52,7 +60,7 @@ public final class DockerUserChainRule {
     }
 
     private boolean run(String action, List<String> options) throws InterruptedException {
-        var command = new ArrayList<>(List.of("iptables", "-w", action, CHAIN));
+        var command = new ArrayList<>(List.of(program, "-w", action, CHAIN));
         command.addAll(options);
         return host.run(command);
     }

@@ -20,7 +20,7 @@ record ExternalIpFilter(ProxySettings settings, Supplier<Set<String>> hostAddres
     List<String> allowed(List<String> addresses) {
         var ofPods = new HashSet<String>();
         for (var address : addresses) {
-            if (Ipv4Addresses.isWithin(address, settings.podNetwork())) {
+            if (IpAddresses.isWithin(address, settings.podNetwork())) {
                 ofPods.add(address);
             }
         }
@@ -28,10 +28,10 @@ record ExternalIpFilter(ProxySettings settings, Supplier<Set<String>> hostAddres
             ofPods.removeAll(hostAddresses.get());
         }
         return addresses.stream()
-                .filter(Ipv4Addresses::isRoutableUnicast)
+                .filter(IpAddresses::isRoutableUnicast)
                 .filter(address ->
                         settings.networks().stream()
-                                .noneMatch(range -> Ipv4Addresses.isWithin(address, range)))
+                                .noneMatch(range -> IpAddresses.isWithin(address, range)))
                 .filter(address -> !ofPods.contains(address))
                 .toList();
     }

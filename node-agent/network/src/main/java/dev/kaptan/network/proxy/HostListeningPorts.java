@@ -1,5 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,26 +26,26 @@ final class HostListeningPorts {
     /** The name of the nftables set for these ports. */
     static final String SET = "listening";
 
-    private static final String ANY = "0.0.0.0";
-
     /** The start of Linux's ephemeral port range ({@code ip_local_port_range}). */
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
     private static final String TCP_LISTENS = "0A";
     private static final String UDP_UNCONNECTED = "07";
 
+    private final IpFamily family;
     private final Path sockets;
     private final Callable<Set<String>> addresses;
 
     private record ListeningSocket(String address, int port) {}
 
     /** Creates a reader for the sockets in the calling thread's network namespace. */
-    HostListeningPorts() {
-        this(Path.of("/proc/thread-self/net"), InterfaceAddresses::all);
+    HostListeningPorts(IpFamily family) {
+        this(family, Path.of("/proc/thread-self/net"), () -> InterfaceAddresses.all(family));
     }
 
     /** Creates a reader with a custom {@code /proc/net} directory and source of host addresses. */
-    HostListeningPorts(Path sockets, Callable<Set<String>> addresses) {
+    HostListeningPorts(IpFamily family, Path sockets, Callable<Set<String>> addresses) {
+        this.family = family;
         this.sockets = sockets;
         this.addresses = addresses;
     }
@@ -59,7 +62,8 @@ final class HostListeningPorts {
         try {
             var own = addresses.call();
             var found = new HashSet<String>();
-            for (var version : List.of("", "6")) {
+            // An IPv6 socket can serve IPv4 too.
+            for (var version : family.select(List.of("", "6"), List.of("6"))) {
                 // The kernel lists listening TCP sockets first, so stop reading at the first other
                 // socket.
                 add("tcp", read("tcp" + version, TCP_LISTENS, true), own, found);
@@ -82,7 +86,7 @@ final class HostListeningPorts {
     private static void add(
             String protocol, List<ListeningSocket> listening, Set<String> own, Set<String> found) {
         for (var each : listening) {
-            (each.address().equals(ANY) ? own : Set.of(each.address()))
+            (IpAddress.parse(each.address()).unspecified() ? own : Set.of(each.address()))
                     .forEach(address -> found.add(key(address, protocol, each.port())));
         }
     }
@@ -103,16 +107,15 @@ final class HostListeningPorts {
         }
     }
 
-    /** Parses an entry like {@code 0100007F:1538}. Returns nothing for IPv6-only addresses. */
-    private static Stream<ListeningSocket> parse(String text) {
+    /**
+     * Parses an entry like {@code 0100007F:1538}. Returns nothing if it does not serve the family.
+     */
+    private Stream<ListeningSocket> parse(String text) {
         int colon = text.indexOf(':');
         int port = Integer.parseInt(text.substring(colon + 1), 16);
-        var address = text.substring(0, colon);
-        boolean any = address.chars().allMatch(digit -> digit == '0');
-        boolean mapped = address.matches("0{16}(FFFF0000|0000FFFF).{8}");
-        var last = address.substring(address.length() - 8);
-        return any || address.length() == 8 || mapped
-                ? Stream.of(new ListeningSocket(Ipv4Addresses.fromProcHex(last), port))
+        var address = IpAddresses.fromProcHex(text.substring(0, colon));
+        return address.equals("::") || IpFamily.of(address) == family
+                ? Stream.of(new ListeningSocket(address, port))
                 : Stream.of();
     }
 

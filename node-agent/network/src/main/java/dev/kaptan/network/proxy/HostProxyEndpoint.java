@@ -1,5 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -27,6 +30,17 @@ public record HostProxyEndpoint(
 
     public HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addresses) {
         this(ports, Map.of(), addresses);
+    }
+
+    /** Keeps the addresses of one family. Loopback counts for both. */
+    HostProxyEndpoint in(IpFamily family) {
+        var all =
+                addresses.stream()
+                        .map(each ->
+                                IpAddress.parse(each).loopback()
+                                        ? IpAddresses.loopback(family)
+                                        : each);
+        return new HostProxyEndpoint(ports, udpPorts, IpAddresses.select(family, all));
     }
 
     /** Adds an address for other hosts, if the proxy has its ports on {@code localhost}. */

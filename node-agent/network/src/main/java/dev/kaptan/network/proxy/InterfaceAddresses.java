@@ -1,8 +1,10 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
+
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,29 +15,29 @@ final class InterfaceAddresses implements PodBridgeConfigurer.HostAddresses {
 
     @Override
     public Set<String> within(String range) throws IOException {
+        var parsed = IpPrefix.parse(range);
         return NetworkInterface.networkInterfaces()
-                .filter(each ->
-                        addresses(each).anyMatch(address -> Ipv4Addresses.isWithin(address, range)))
+                .filter(each -> addresses(each).anyMatch(parsed::contains))
                 .map(NetworkInterface::getName)
                 .collect(Collectors.toSet());
     }
 
-    static Set<String> all() throws IOException {
+    static Set<String> all(IpFamily family) throws IOException {
         return NetworkInterface.networkInterfaces()
                 .flatMap(InterfaceAddresses::addresses)
+                .filter(address -> address.family() == family)
+                .map(IpAddress::toString)
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<String> addresses(NetworkInterface of) {
-        return of.inetAddresses()
-                .filter(Inet4Address.class::isInstance)
-                .map(InetAddress::getHostAddress);
+    private static Stream<IpAddress> addresses(NetworkInterface of) {
+        return of.inetAddresses().map(IpAddress::of);
     }
 
     /** Like {@link #all}, but returns an empty set on failure. */
-    static Set<String> allOrEmpty() {
+    static Set<String> allOrEmpty(IpFamily family) {
         try {
-            return all();
+            return all(family);
         } catch (IOException e) {
             return Set.of();
         }

@@ -14,29 +14,33 @@ record NftBaseChains(ProxySettings settings) {
     /**
      * The NAT chains for Services, host ports and masquerading. The container engine has its own
      * host port and masquerade rules, but does not restore them after a firewall reload, so these
-     * serve as a fallback.
+     * serve as a fallback. The route to the IPv6 Service CIDRs gives the host's packets the bridge
+     * address, which every host has, so they are masqueraded. An interval set takes {@code ct
+     * protocol}, because nft 1.0.6 miscompiles {@code meta l4proto} there.
      *
      * <p>Format arguments: the match that a packet in the prerouting hook must satisfy to reach
-     * Services, and the mask of a node's Pod CIDR.
+     * Services, the mask of a node's Pod CIDR, the loopback address, the bridge address and the
+     * Service CIDRs.
      */
     private static final String NAT =
             """
             chain lead {
               ip daddr . ip protocol . th dport @listening return
-              ip daddr . ip protocol . th dport @guarded ip daddr . ip protocol . th dport . ip saddr != @allowed drop
+              ip daddr . ip protocol . th dport @guarded ip daddr . ct protocol . th dport . ip saddr != @allowed drop
               ip daddr . ip protocol . th dport vmap @services
               fib daddr type local ip protocol . th dport vmap @node_port_services
             }
             chain prerouting {
               type nat hook prerouting priority dstnat
-              %s jump lead
+              %1$s jump lead
             }
             chain output {
               type nat hook output priority -100
+              ip6 saddr %4$s ip6 daddr { %5$s } meta mark set meta mark or 0x1000
               jump lead
             }
             chain host_port {
-              meta l4proto { tcp, udp, sctp } dnat ip to ip saddr and %s . ip daddr . ip protocol . th dport map @own_node_host_ports
+              meta l4proto { tcp, udp, sctp } dnat ip to ip saddr and %2$s . ip daddr . ip protocol . th dport map @own_node_host_ports
               meta l4proto { tcp, udp, sctp } dnat ip to ip daddr . ip protocol . th dport map @bound_host_ports
               meta l4proto { tcp, udp, sctp } dnat ip to ip protocol . th dport map @host_ports
             }
@@ -53,7 +57,7 @@ record NftBaseChains(ProxySettings settings) {
               type nat hook postrouting priority srcnat
               ct status dnat ip saddr . ip daddr @hairpin masquerade fully-random
               meta mark and 0x1000 == 0x1000 meta mark set meta mark xor 0x1000 masquerade fully-random
-              ip saddr 127.0.0.1 oifname != "lo" masquerade fully-random
+              ip saddr %3$s oifname != "lo" masquerade fully-random
               ip saddr @pods ip daddr != @pods fib daddr type unicast masquerade
             }
             """;
@@ -63,7 +67,8 @@ record NftBaseChains(ProxySettings settings) {
      * route_localnet}. The kernel does not route loopback addresses to or from the Pod bridge, so
      * the chains substitute the bridge address while a packet is routed (ADR 40).
      *
-     * <p>Format arguments: the bridge address and the rule of {@link NftTableProbe}.
+     * <p>Format arguments: the bridge address, the rule of {@link NftTableProbe}, and the loopback
+     * address and range.
      */
     private static final String LOCALHOST =
             """
@@ -74,27 +79,27 @@ record NftBaseChains(ProxySettings settings) {
             chain before_output {
               type filter hook output priority -101
               %2$s
-              ip saddr 127.0.0.1 ct direction original jump hide_localhost
+              ip saddr %3$s ct direction original jump hide_localhost
             }
             chain after_output {
               type filter hook output priority -99
-              ip saddr %1$s ct direction original ct original ip saddr 127.0.0.1 ip saddr set 127.0.0.1
+              ip saddr %1$s ct direction original ct original ip saddr %3$s ip saddr set %3$s
               ct state new jump remember
             }
             chain strangers_of_loopback {
               type filter hook prerouting priority mangle
-              iifname != "lo" ip daddr 127.0.0.0/8 drop
+              iifname != "lo" ip daddr %4$s drop
             }
             chain after_prerouting {
               type filter hook prerouting priority dstnat + 1
-              ip daddr 127.0.0.1 ip saddr @pods iifname != "lo" ct direction reply ip daddr set %1$s
+              ip daddr %3$s ip saddr @pods iifname != "lo" ct direction reply ip daddr set %1$s
               ct state established,related accept
               jump external
               jump remember
             }
             chain leftover_input {
               type filter hook input priority filter - 1
-              ip daddr %1$s ct direction reply ct original ip saddr 127.0.0.1 ip daddr set 127.0.0.1
+              ip daddr %1$s ct direction reply ct original ip saddr %3$s ip daddr set %3$s
               ct state established,related accept
               jump leftover
             }
@@ -104,10 +109,12 @@ record NftBaseChains(ProxySettings settings) {
      * The rules that drop external traffic to Pods and Services. They run after DNAT, so they also
      * cover host ports.
      *
-     * <p>Format arguments: {@link #FROM_POD} and the Service CIDRs.
+     * <p>Format arguments: the rule for neighbor discovery, {@link #FROM_POD} and the Service
+     * CIDRs.
      */
     private static final String DROP_EXTERNAL =
             """
+            %s
             iifname "lo" return
             %s return
             ip daddr @pods drop
@@ -178,17 +185,30 @@ record NftBaseChains(ProxySettings settings) {
 
     String text() {
         boolean open = settings.externalTraffic();
+        var family = settings.family();
+        var loopback = IpAddresses.loopback(family);
+        var bridge = settings.bridgeAddress();
+        var networks = String.join(", ", settings.networks());
         var external =
                 open
                         ? ""
-                        : DROP_EXTERNAL.formatted(FROM_POD, String.join(", ", settings.networks()));
+                        : DROP_EXTERNAL.formatted(
+                                NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY, FROM_POD, networks);
         var chains =
-                NAT.formatted(open ? "" : FROM_POD, PodHostPort.NODE_MASK)
+                NAT.formatted(
+                                open ? "" : FROM_POD,
+                                PodHostPort.nodeMask(family),
+                                loopback,
+                                bridge,
+                                networks)
                         + "chain external {\n%s}\n".formatted(external)
                         + FILTER
                         + RESTART.formatted(dropDnsRefusals())
                         + LOCALHOST.formatted(
-                                settings.bridgeAddress(), NftTableProbe.rule(settings.table()));
+                                bridge,
+                                NftTableProbe.rule(family, settings.table()),
+                                loopback,
+                                family.select("127.0.0.0/8", loopback));
         return settings.rewritesPackets()
                 ? chains
                 : chains.replaceAll(".* ip [sd]addr set .*\\R", "");

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import java.util.Comparator;
 
 /**
@@ -15,8 +17,13 @@ public interface NftObject {
     /** Returns its name, which is unique in the table. */
     String name();
 
+    /** Returns the family of the table that holds it, given that of the table that claims it. */
+    default IpFamily family(IpFamily ofTable) {
+        return ofTable;
+    }
+
     /**
-     * Returns the nft commands that create this object.
+     * Returns the nft commands that create this object, for {@link NftSyntax#translate}.
      *
      * @param table the table's family and name
      */

@@ -8,6 +8,7 @@ import dev.kaptan.network.proxy.ServiceChain.FrontendType;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,9 +52,11 @@ final class NftScriptWriter {
             """;
 
     private final ProxySettings settings;
+    private final String table;
 
     NftScriptWriter(ProxySettings settings) {
         this.settings = settings;
+        this.table = NftSyntax.table(settings.family(), settings.table());
     }
 
     /**
@@ -62,7 +65,11 @@ final class NftScriptWriter {
      * @param clients the session affinity entries to restore
      */
     String replaceAll(NftTransaction contents, List<NftElement> clients) {
-        var text = new StringBuilder(remove(settings.table())).append(emptyTable());
+        var removal =
+                settings.dualStack()
+                        ? NftSyntax.deleteTable(settings.family(), settings.table())
+                        : NftSyntax.deleteTables(settings.table());
+        var text = new StringBuilder(removal).append(emptyTable());
         text.append(change(contents));
         elements(text, "add", clients);
         return text.toString();
@@ -72,29 +79,28 @@ final class NftScriptWriter {
      * Returns a script that lists the session affinity entries. It fails if the table is missing.
      */
     String listAffinityEntries() {
-        return "list map ip %s %s\n".formatted(settings.table(), SessionAffinityChain.CLIENTS);
-    }
-
-    /** Returns a script that deletes a table and its IPv6 counterpart if they exist. */
-    static String remove(String table) {
-        return (Ipv6DropChain.isNeeded() ? Stream.of("ip", "ip6") : Stream.of("ip"))
-                .map(family -> "table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, table))
-                .collect(joining());
+        return "list map %s %s\n".formatted(table, SessionAffinityChain.CLIENTS);
     }
 
     /** Returns a script that fails if the table is missing. */
     String existenceCheck() {
-        return "list chain ip %s lead\n".formatted(settings.table());
+        return "list chain %s lead\n".formatted(table);
     }
 
     String change(NftTransaction transaction) {
         var text = new StringBuilder();
-        var table = "ip " + settings.table();
-        transaction.needed().forEach(each -> text.append(each.create(table)));
+
+        transaction.needed().forEach(each -> text.append(commands(each, each::create)));
         elements(text, "delete", transaction.removed());
         elements(text, "add", transaction.added());
-        transaction.dropped().forEach(each -> text.append(each.remove(table)));
+        transaction.dropped().forEach(each -> text.append(commands(each, each::remove)));
         return text.toString();
+    }
+
+    private String commands(NftObject object, UnaryOperator<String> forTable) {
+        var family = object.family(settings.family());
+        return NftSyntax.translate(
+                family, forTable.apply(NftSyntax.table(family, settings.table())));
     }
 
     private void elements(StringBuilder text, String verb, List<NftElement> elements) {
@@ -104,10 +110,10 @@ final class NftScriptWriter {
                     for (int from = 0; from < all.size(); from += BATCH_SIZE) {
                         var step = all.subList(from, Math.min(from + BATCH_SIZE, all.size()));
                         text.append(
-                                "%s element ip %s %s { %s }\n"
+                                "%s element %s %s { %s }\n"
                                         .formatted(
                                                 verb,
-                                                settings.table(),
+                                                table,
                                                 set,
                                                 step.stream()
                                                         .map(NftElement::text)
@@ -117,14 +123,9 @@ final class NftScriptWriter {
     }
 
     private String emptyTable() {
-        var text =
-                new StringBuilder(
-                        "table ip "
-                                + settings.table()
-                                + " {\n"
-                                + sets()
-                                + new NftBaseChains(settings).text()
-                                + "}\n");
+        var declaration =
+                "table %s {\n%s%s}\n".formatted(table, sets(), new NftBaseChains(settings).text());
+        var text = new StringBuilder(NftSyntax.translate(settings.family(), declaration));
         var dns = settings.dns();
         if (dns != null) {
             elements(
@@ -157,12 +158,13 @@ final class NftScriptWriter {
         set guarded { type ipv4_addr . inet_proto . inet_service; }
         set allowed { type ipv4_addr . inet_proto . inet_service . ipv4_addr; flags interval; }
         map flows { type ipv4_addr : mark; }
-        map %s { type ipv4_addr . inet_proto . mark : classid; size %d; flags dynamic,timeout; }
+        map %s { %s; size %d; flags dynamic,timeout; }
         """
                         .formatted(
                                 settings.podNetwork(),
                                 settings.serviceNetwork(),
                                 SessionAffinityChain.CLIENTS,
+                                SessionAffinityChain.clientsType(settings.family()),
                                 MAX_AFFINITY_ENTRIES)
                 + MAPS.formatted("", "ipv4_addr . inet_proto . inet_service")
                 + MAPS.formatted("node_port_", "inet_proto . inet_service")

@@ -1,5 +1,6 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
@@ -14,9 +15,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Detects that a firewall reload has removed the nftables table. The table drops datagrams to one
- * loopback address, which makes {@code sendto} fail with EPERM. A check therefore costs one system
- * call and needs neither privileges nor {@code nft}.
+ * Detects that a firewall reload has removed the nftables table. The table drops one datagram on
+ * loopback, which makes {@code sendto} fail with EPERM. A check therefore costs one system call and
+ * needs neither privileges nor {@code nft}.
  */
 public final class NftTableProbe implements AutoCloseable {
 
@@ -35,18 +36,22 @@ public final class NftTableProbe implements AutoCloseable {
 
     private final InetSocketAddress target;
     private final DatagramChannel channel;
+    private final int payload;
     private volatile Runnable otherCheck = () -> {};
 
-    private NftTableProbe(String table) throws IOException {
-        this.target = new InetSocketAddress(address(table), PORT);
+    private NftTableProbe(IpFamily family, String table) throws IOException {
+        this.target = new InetSocketAddress(IpAddresses.loopback(family), PORT);
+        this.payload = table.hashCode();
         this.channel =
-                DatagramChannel.open(StandardProtocolFamily.INET)
-                        .bind(new InetSocketAddress("127.0.0.1", 0));
+                DatagramChannel.open(
+                                family.select(
+                                        StandardProtocolFamily.INET, StandardProtocolFamily.INET6))
+                        .bind(new InetSocketAddress(target.getAddress(), 0));
     }
 
     /** Opens a probe in the network namespace of the calling thread. */
-    public static NftTableProbe open(String table) throws IOException {
-        return new NftTableProbe(table);
+    public static NftTableProbe open(IpFamily family, String table) throws IOException {
+        return new NftTableProbe(family, table);
     }
 
     /** Runs another check of the host with each probe, which saves an idle agent a wake-up. */
@@ -66,17 +71,11 @@ public final class NftTableProbe implements AutoCloseable {
 
     /**
      * Returns the nftables rule that drops the probe's datagrams, which shows that the table
-     * exists.
+     * exists. The payload tells the clusters of a host apart.
      */
-    static String rule(String table) {
-        return "ip daddr %s udp dport %d drop".formatted(address(table), PORT);
-    }
-
-    /**
-     * Derives the probe's loopback address from the table name, so that each cluster has its own.
-     */
-    private static String address(String table) {
-        return Ipv4Addresses.text(0x7f80_0000 | (table.hashCode() & 0x003f_ffff));
+    static String rule(IpFamily family, String table) {
+        return "ip daddr %s udp dport %d @th,64,32 0x%08x drop"
+                .formatted(IpAddresses.loopback(family), PORT, table.hashCode());
     }
 
     private void run(BooleanSupplier expected, Runnable onLoss) {
@@ -98,7 +97,7 @@ public final class NftTableProbe implements AutoCloseable {
 
     boolean isDropped() {
         try {
-            channel.send(ByteBuffer.allocate(1), target);
+            channel.send(ByteBuffer.allocate(Integer.BYTES).putInt(0, payload), target);
             return false;
         } catch (IOException e) {
             return true;

@@ -67,7 +67,7 @@ final class NftTableSyncer {
     private void deleteStaleFlows(NftTransaction change) throws IOException, InterruptedException {
         var abandoned = change.staleEndpoints(desiredRules::elementsOf);
         if (!abandoned.isEmpty()) {
-            conntrack.deleteByMark(abandoned.stream().map(Ipv4Addresses::number).toList());
+            conntrack.deleteByMark(abandoned.stream().map(IpAddresses::id).toList());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Configures the Pod bridge, which the container engine creates for the first Pod. The settings
  * send Pod-to-Pod traffic through netfilter, enable hairpin traffic, and block Pods from reaching
- * the host through loopback addresses or IPv6.
+ * the host through loopback or link-local addresses.
  */
 final class PodBridgeConfigurer {
 
@@ -67,15 +69,15 @@ final class PodBridgeConfigurer {
      *
      * @return whether {@link #claims} has changed
      */
-    boolean prepare(String podNetwork) throws IOException, InterruptedException {
+    boolean prepare(ProxySettings proxy) throws IOException, InterruptedException {
         var found = new HashSet<String>();
-        for (var name : addresses.within(podNetwork)) {
+        for (var name : addresses.within(proxy.podNetwork())) {
             var ports = interfaces.resolve(name).resolve("brif");
             if (Files.isDirectory(ports)) {
                 found.add(name);
                 loadBridgeNetfilter();
                 set(settings.resolve("bridge/bridge-nf-call-iptables"));
-                isolate(name);
+                isolate(name, proxy);
                 enableProxyArp(name);
                 for (var port : ports(ports)) {
                     set(port.resolve("hairpin_mode"));
@@ -88,25 +90,32 @@ final class PodBridgeConfigurer {
     }
 
     /** Returns the rules for the bridges that {@link #prepare} has found. */
-    List<NftElementClaim> claims() {
-        return bridges.stream()
-                .filter(_ -> Ipv6DropChain.isNeeded())
-                .map(name ->
-                        new NftElementClaim(
-                                "bridge " + name, List.of(), Set.of(new Ipv6DropChain(name))))
-                .toList();
+    List<NftElementClaim> claims(ProxySettings proxy) {
+        var family = proxy.family();
+        var chains = new HashSet<NftObject>();
+        for (var name : bridges) {
+            if (family == IpFamily.IPV6) {
+                chains.add(new BridgeGuardChain(name, family, true));
+            }
+            if (!proxy.dualStack() && NftSyntax.isSupported(family.other())) {
+                chains.add(new BridgeGuardChain(name, family.other(), false));
+            }
+        }
+        return List.of(new NftElementClaim("bridges", List.of(), chains));
     }
 
     /**
-     * Disables IPv6 and {@code route_localnet} on the bridge. CNI's portmap plugin enables the
-     * latter, which can let Pods reach the host's 127.0.0.1.
+     * Disables unused IPv6 and {@code route_localnet} on the bridge. CNI's portmap plugin enables
+     * the latter, which can let Pods reach the host's 127.0.0.1.
      */
-    private void isolate(String bridge) throws InterruptedException {
+    private void isolate(String bridge, ProxySettings proxy) throws InterruptedException {
         set(
                 settings.resolve("ipv4/conf").resolve(bridge).resolve("route_localnet"),
                 false,
                 Set.of("0"));
-        set(settings.resolve("ipv6/conf").resolve(bridge).resolve("disable_ipv6"));
+        if (proxy.family() == IpFamily.IPV4 && !proxy.dualStack()) {
+            set(settings.resolve("ipv6/conf").resolve(bridge).resolve("disable_ipv6"));
+        }
         set(interfaces.resolve(bridge).resolve("bridge/nf_call_ip6tables"));
     }
 

@@ -1,5 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -11,7 +14,7 @@ import java.util.Set;
  * its rules after a firewall reload, so the service proxy adds the same mapping as a fallback.
  *
  * @param protocol {@code tcp}, {@code udp} or {@code sctp}
- * @param hostAddress null or 0.0.0.0 for all host addresses
+ * @param hostAddress null for all host addresses, or 0.0.0.0 or :: for those of one family
  * @param sharedAddress the node's address if other nodes on this host have it too, or else null.
  *     The port is served there as well; a client whose own node has the port gets that node's
  */
@@ -23,8 +26,20 @@ public record PodHostPort(
         int podPort,
         @Nullable String sharedAddress) {
 
-    /** The mask of a node's Pod CIDR, as the node IPAM controller allocates it. */
-    static final String NODE_MASK = "255.255.255.0";
+    public PodHostPort {
+        hostAddress = hostAddress == null ? null : IpAddress.canonical(hostAddress);
+        podAddress = IpAddress.canonical(podAddress);
+        sharedAddress = IpAddresses.canonical(IpFamily.of(podAddress), sharedAddress);
+    }
+
+    /** Returns the mask of a node's Pod CIDR, as the node IPAM controller allocates it. */
+    static IpAddress nodeMask(IpFamily family) {
+        return IpAddress.parse(family.select("255.255.255.0", "ffff:ffff:ffff:ffff::"));
+    }
+
+    IpFamily family() {
+        return IpFamily.of(podAddress);
+    }
 
     /** Returns whether this host port receives the traffic to an address of the host. */
     boolean serves(String address, String otherProtocol, int port) {
@@ -34,25 +49,28 @@ public record PodHostPort(
     }
 
     private boolean isEverywhere() {
-        return hostAddress == null || hostAddress.equals("0.0.0.0");
+        return hostAddress == null || hostAddress.equals(IpAddresses.unspecified(family()));
     }
 
-    /** Returns the nftables claims for this host port; none for IPv6 addresses. */
+    /**
+     * Returns the nftables claims for this host port, for the table of the Pod address's family.
+     */
     List<NftElementClaim> claims() {
 
-        if (!Ipv4Addresses.isAddress(podAddress)
-                || (hostAddress != null && !Ipv4Addresses.isAddress(hostAddress))) {
+        if (IpAddresses.canonical(family(), podAddress) == null) {
             return List.of();
         }
         var claims = new ArrayList<NftElementClaim>();
-        claims.add(
-                isEverywhere()
-                        ? claim("host_ports", "")
-                        : claim("bound_host_ports", hostAddress + " . "));
-        if (sharedAddress != null && Ipv4Addresses.isAddress(sharedAddress)) {
+        if (isEverywhere()) {
+            claims.add(claim("host_ports", ""));
+        } else if (IpAddresses.canonical(family(), hostAddress) != null) {
+            claims.add(claim("bound_host_ports", hostAddress + " . "));
+        }
+        if (sharedAddress != null) {
             var node =
-                    Ipv4Addresses.text(
-                            Ipv4Addresses.number(podAddress) & Ipv4Addresses.number(NODE_MASK));
+                    IpAddresses.numbered(
+                            family(),
+                            IpAddress.parse(podAddress).number().and(nodeMask(family()).number()));
             claims.add(claim("own_node_host_ports", node + " . " + sharedAddress + " . "));
             claims.add(claim("bound_host_ports", sharedAddress + " . "));
         }

@@ -1,13 +1,14 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.net.InetAddress;
+import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
@@ -27,10 +28,16 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
      * is no route. It needs no privileges and sends no packet.
      */
     static @Nullable String sourceFor(String network) {
-        var target = InetAddress.ofLiteral(Ipv4Cidr.parse(network).last().plus(-1).toString());
-        try (var channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
-            channel.connect(new InetSocketAddress(target, ANY_PORT));
-            return ((InetSocketAddress) channel.getLocalAddress()).getAddress().getHostAddress();
+        var target = IpAddress.parse(IpAddresses.last(network)).plus(BigInteger.valueOf(-1));
+        try (var channel =
+                DatagramChannel.open(
+                        target.family()
+                                .select(
+                                        StandardProtocolFamily.INET,
+                                        StandardProtocolFamily.INET6))) {
+            channel.connect(new InetSocketAddress(target.toInetAddress(), ANY_PORT));
+            return IpAddress.of(((InetSocketAddress) channel.getLocalAddress()).getAddress())
+                    .toString();
         } catch (IOException unreachable) {
             return null;
         }
@@ -39,7 +46,7 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
     private boolean isDiverted() {
         var bridge = ProxySettings.bridgeAddress(podNetwork);
         return !bridge.equals(sourceFor(podNetwork))
-                && InterfaceAddresses.allOrEmpty().contains(bridge);
+                && InterfaceAddresses.allOrEmpty(IpFamily.of(bridge)).contains(bridge);
     }
 
     /** Adds a routing rule if packets to Pods do not reach the Pod bridge. */
@@ -64,6 +71,15 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
     }
 
     private void rule(String action) throws InterruptedException {
-        host.run(List.of("ip", "rule", action, "to", podNetwork, "lookup", "main"));
+        host.run(
+                List.of(
+                        "ip",
+                        IpFamily.of(podNetwork).select("-4", "-6"),
+                        "rule",
+                        action,
+                        "to",
+                        podNetwork,
+                        "lookup",
+                        "main"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * An endpoint of a Service.
  *
- * @param address its dotted-decimal IPv4 address
+ * @param address its address in canonical form
  * @param ready whether it accepts new connections
  * @param draining whether it is terminating but still serving; used if no endpoint is ready
  *     (KEP-1669)

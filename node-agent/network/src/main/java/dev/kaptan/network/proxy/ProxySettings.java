@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.UserNamespace;
 
 import org.jspecify.annotations.Nullable;
@@ -8,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The service proxy's settings for one host.
+ * The service proxy's settings for one IP family on one host.
  *
- * @param table the name of the proxy's nftables table in the {@code ip} family
- * @param podNetwork the cluster's Pod CIDR
+ * @param table the name of the proxy's nftables table
+ * @param podNetwork the cluster's Pod CIDR, which determines the family
  * @param serviceNetwork the CIDR of cluster IPs
  * @param balancerNetwork the CIDR of LoadBalancer addresses, or null if it is managed externally
  * @param nodes the Nodes on this host, which may be several
@@ -19,7 +21,8 @@ import java.util.Set;
  * @param externalTraffic whether new connections from interfaces other than the Pod bridge may
  *     reach Pods and Services
  * @param rewritesPackets whether rules may set addresses without NAT, which recent kernels allow
- *     only in the initial user namespace. Without that, ports are not served on 127.0.0.1
+ *     only in the initial user namespace. Without that, ports are not served on loopback
+ * @param dualStack whether a second proxy serves the other family
  */
 public record ProxySettings(
         String table,
@@ -29,7 +32,8 @@ public record ProxySettings(
         Set<String> nodes,
         @Nullable HostDns dns,
         boolean externalTraffic,
-        boolean rewritesPackets) {
+        boolean rewritesPackets,
+        boolean dualStack) {
 
     /**
      * The host's DNS server, which serves its Pods when the cluster DNS Service has no endpoints.
@@ -43,15 +47,15 @@ public record ProxySettings(
         if (!table.matches("[a-zA-Z][a-zA-Z0-9_]*")) {
             throw new IllegalArgumentException("table must be a plain identifier, but is " + table);
         }
-        requireRange("podNetwork", podNetwork);
-        requireRange("serviceNetwork", serviceNetwork);
+        requireRange(IpFamily.of(podNetwork), "podNetwork", podNetwork);
+        requireRange(IpFamily.of(podNetwork), "serviceNetwork", serviceNetwork);
         if (balancerNetwork != null) {
-            requireRange("balancerNetwork", balancerNetwork);
+            requireRange(IpFamily.of(podNetwork), "balancerNetwork", balancerNetwork);
         }
         nodes = Set.copyOf(nodes);
     }
 
-    /** Creates the settings for the user namespace of this process. */
+    /** Creates the settings of a single-stack cluster, for the user namespace of this process. */
     public ProxySettings(
             String table,
             String podNetwork,
@@ -68,7 +72,12 @@ public record ProxySettings(
                 nodes,
                 dns,
                 externalTraffic,
-                UserNamespace.isInitial());
+                UserNamespace.isInitial(),
+                false);
+    }
+
+    public IpFamily family() {
+        return IpFamily.of(podNetwork);
     }
 
     /**
@@ -80,15 +89,18 @@ public record ProxySettings(
 
     /** Returns the {@link #bridgeAddress()} of a Pod network. */
     public static String bridgeAddress(String podNetwork) {
-        return Ipv4Addresses.text(Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) + 1);
+        return IpPrefix.parse(podNetwork).at(1).toString();
     }
 
     /**
      * Returns the addresses on which the agent listens for a node port that it serves itself. If
-     * external traffic is disabled, they are loopback and the Pod bridge.
+     * external traffic is disabled, they are loopback and the Pod bridge. The wildcard address
+     * covers both families.
      */
     List<String> listenAddresses() {
-        return externalTraffic ? List.of("0.0.0.0") : List.of("127.0.0.1", bridgeAddress());
+        return externalTraffic
+                ? List.of("0.0.0.0")
+                : List.of(IpAddresses.loopback(family()), bridgeAddress());
     }
 
     /** Returns all Service CIDRs. */
@@ -98,10 +110,15 @@ public record ProxySettings(
                 : List.of(serviceNetwork, balancerNetwork);
     }
 
-    private static void requireRange(String name, String range) {
-        if (!Ipv4Addresses.isCidr(range)) {
+    private static void requireRange(IpFamily family, String name, String range) {
+        var parsed = IpPrefix.parseOrNull(range);
+        if (parsed == null || parsed.family() != family) {
             throw new IllegalArgumentException(
-                    name + " must be a CIDR such as 10.244.0.0/16, but is " + range);
+                    "%s must be a CIDR such as %s, but is %s"
+                            .formatted(
+                                    name,
+                                    family.select("10.244.0.0/16", "fd00:10:244::/56"),
+                                    range));
         }
     }
 }

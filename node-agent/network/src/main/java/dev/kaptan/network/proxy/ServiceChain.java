@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -16,7 +18,12 @@ import java.util.stream.Stream;
  *     cluster IP
  */
 record ServiceChain(
-        TrafficKind kind, FrontendType frontendType, int slots, int affinity, boolean alias)
+        IpFamily family,
+        TrafficKind kind,
+        FrontendType frontendType,
+        int slots,
+        int affinity,
+        boolean alias)
         implements NftChain {
 
     enum TrafficKind {
@@ -99,7 +106,7 @@ record ServiceChain(
 
     /** Returns the chain that selects the endpoint when session affinity is enabled. */
     SessionAffinityChain sticky() {
-        return new SessionAffinityChain(frontendType, isLocal(), slots, affinity);
+        return new SessionAffinityChain(family, frontendType, isLocal(), slots, affinity);
     }
 
     private boolean isLocal() {

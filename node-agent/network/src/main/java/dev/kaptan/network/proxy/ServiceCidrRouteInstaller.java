@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,7 +11,8 @@ import java.util.List;
 /**
  * Adds routes for the Service CIDRs, so that host processes can reach Services on a host without a
  * default route. The kernel needs some route before it applies DNAT. The routes point to the
- * loopback device, and DNAT then selects the real interface.
+ * loopback device, and DNAT then selects the real interface. IPv6 takes such a route for an
+ * unreachable one, so its routes point to an unused address on the Pod bridge.
  */
 final class ServiceCidrRouteInstaller {
 
@@ -23,16 +26,21 @@ final class ServiceCidrRouteInstaller {
 
     private final PrivilegedHostAccess host;
     private final List<String> networks;
+    private final List<String> nextHop;
 
-    ServiceCidrRouteInstaller(PrivilegedHostAccess host, List<String> networks) {
+    ServiceCidrRouteInstaller(PrivilegedHostAccess host, String podNetwork, List<String> networks) {
         this.host = host;
         this.networks = networks;
+        this.nextHop =
+                IpFamily.of(podNetwork)
+                        .select(List.of("dev", "lo"), List.of("via", IpAddresses.last(podNetwork)));
     }
 
     /** Adds the routes, leaving existing ones unchanged. */
     void add() throws InterruptedException {
         for (var network : networks) {
-            if (!run("add", network, "dev", "lo", "mtu", MTU) && !run("get", first(network))) {
+            if (!run("add", network, "mtu", MTU)
+                    && !host.run(List.of("ip", "route", "get", IpAddresses.first(network)))) {
                 LOG.warn(
                         "processes on this host cannot reach Services: there is no route to {}",
                         network);
@@ -42,17 +50,15 @@ final class ServiceCidrRouteInstaller {
 
     void remove() throws InterruptedException {
         for (var network : networks) {
-            run("delete", network, "dev", "lo");
+            run("delete", network);
         }
     }
 
-    private static String first(String network) {
-        return network.substring(0, network.indexOf('/'));
-    }
-
-    private boolean run(String... args) throws InterruptedException {
-        var command = new ArrayList<>(List.of("ip", "route"));
-        command.addAll(List.of(args));
+    private boolean run(String action, String network, String... options)
+            throws InterruptedException {
+        var command = new ArrayList<>(List.of("ip", "route", action, network));
+        command.addAll(nextHop);
+        command.addAll(List.of(options));
         return host.run(command);
     }
 }

@@ -3,6 +3,9 @@ package dev.kaptan.network.proxy;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
@@ -61,17 +64,22 @@ final class ServiceEndpoints {
      * @param accepted tests which addresses the Service may use as endpoints
      */
     ServiceEndpoints(
-            Collection<EndpointSlice> slices, TopologyHints topology, Predicate<String> accepted) {
+            IpFamily family,
+            Collection<EndpointSlice> slices,
+            TopologyHints topology,
+            Predicate<String> accepted) {
         var near =
                 topology.preferred(
                         slices.stream().flatMap(slice -> slice.getEndpoints().stream()).toList());
         for (var slice : slices) {
-            if ("IPv4".equals(slice.getAddressType())) {
+            if (family.toString().equals(slice.getAddressType())) {
                 add(
                         slice,
                         slice.getEndpoints().stream()
                                 .filter(each ->
-                                        Ipv4Addresses.isAddress(each.getAddresses().getFirst()))
+                                        IpAddresses.canonical(
+                                                        family, each.getAddresses().getFirst())
+                                                != null)
                                 .map(each -> endpoint(each, topology, near.test(each)))
                                 .filter(each -> accepted.test(each.address()))
                                 .collect(groupingBy(EndpointRank::of)));
@@ -98,7 +106,7 @@ final class ServiceEndpoints {
         boolean ready = !Boolean.FALSE.equals(conditions.getReady());
         boolean serving = requireNonNullElse(conditions.getServing(), ready);
         return new ProxyEndpoint(
-                endpoint.getAddresses().getFirst(),
+                IpAddress.canonical(endpoint.getAddresses().getFirst()),
                 0,
                 ready,
                 serving && Boolean.TRUE.equals(conditions.getTerminating()),

@@ -51,6 +51,7 @@ final class ServiceFrontendPlanner {
         if (port.internalLocal()) {
             addEndpoints(
                     new ServiceChain(
+                            port.family(),
                             TrafficKind.CLUSTER,
                             frontendType,
                             anywhere.size(),
@@ -84,10 +85,11 @@ final class ServiceFrontendPlanner {
         return port.externalLocal() ? TrafficKind.PRESERVING : TrafficKind.EXTERNAL;
     }
 
+    /** Ranges of only the other family allow no client. */
     private void restrictSources() {
         if (!port.sourceRanges().isEmpty()) {
             elements.add(NftElement.of("guarded", key));
-            Ipv4Addresses.disjoint(port.sourceRanges())
+            IpAddresses.disjoint(port.family(), port.sourceRanges())
                     .forEach(range -> elements.add(NftElement.of("allowed", key + " . " + range)));
         }
     }
@@ -119,7 +121,12 @@ final class ServiceFrontendPlanner {
         }
         var chain =
                 new ServiceChain(
-                        kind, frontendType, endpoints.size(), port.affinity(), isAlias(kind));
+                        port.family(),
+                        kind,
+                        frontendType,
+                        endpoints.size(),
+                        port.affinity(),
+                        isAlias(kind));
         chains.add(chain);
         elements.add(new NftElement(frontendType.set(map), key, "goto " + chain.name()));
         if (port.affinity() > 0) {

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import java.util.List;
 
 /**
@@ -39,6 +41,10 @@ record ServicePortInfo(
         sourceRanges = List.copyOf(sourceRanges);
         endpoints = List.copyOf(endpoints);
         usable = List.copyOf(usable);
+    }
+
+    IpFamily family() {
+        return IpFamily.of(clusterAddresses.getFirst());
     }
 
     /** Returns the local endpoints that get connections under a {@code Local} traffic policy. */

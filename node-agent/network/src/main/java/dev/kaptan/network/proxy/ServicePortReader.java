@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.plugin.cache.ObjectKey;
 
-import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,7 +54,9 @@ final class ServicePortReader {
     ServicePortReader(ProxySettings settings, Supplier<String> zone) {
         this.settings = settings;
         this.topology = new TopologyHints(settings.nodes(), zone);
-        this.external = new ExternalIpFilter(settings, InterfaceAddresses::allOrEmpty);
+        this.external =
+                new ExternalIpFilter(
+                        settings, () -> InterfaceAddresses.allOrEmpty(settings.family()));
     }
 
     /** Returns the external IPs that a Service specifies but may not use. */
@@ -127,11 +129,12 @@ final class ServicePortReader {
         var externalFrontends = externalFrontends(service, limits, warnings);
         var endpoints =
                 new ServiceEndpoints(
+                        settings.family(),
                         slices,
                         topology,
                         ObjectKey.of(service).equals(KUBERNETES_SERVICE)
                                 ? _ -> true
-                                : Ipv4Addresses::isRoutableUnicast);
+                                : IpAddresses::isRoutableUnicast);
         var truncated = new AtomicBoolean();
         var ports = new ArrayList<ServicePortInfo>();
         for (var port : spec.getPorts()) {
@@ -196,6 +199,19 @@ final class ServicePortReader {
                 allExternal.subList(0, others), allBalancers.subList(0, balancers), ranges);
     }
 
+    /**
+     * Returns the health check port that this family's proxy serves, or 0. A wildcard socket serves
+     * both families, so it belongs to the Service's first.
+     */
+    int healthCheckPort(Service service) {
+        var spec = service.getSpec();
+        var served =
+                addresses(
+                        settings.externalTraffic() ? null : spec.getClusterIPs(),
+                        spec.getClusterIP());
+        return served.isEmpty() ? 0 : requireNonNullElse(spec.getHealthCheckNodePort(), 0);
+    }
+
     /** Returns the host proxy that acts as a Service's endpoint. */
     HostProxyEndpoint server(ObjectKey service) {
         return hostServers.getOrDefault(service, HostProxyEndpoint.NONE);
@@ -229,16 +245,16 @@ final class ServicePortReader {
                 : endpoints;
     }
 
-    private static List<String> addresses(@Nullable List<String> several, @Nullable String one) {
+    private List<String> addresses(@Nullable List<String> several, @Nullable String one) {
         var all = several == null || several.isEmpty() ? Stream.ofNullable(one) : several.stream();
-        return all.filter(Ipv4Addresses::isAddress).distinct().toList();
+        return IpAddresses.select(settings.family(), all);
     }
 
     /**
      * Returns the load balancer IPs, except those with {@code ipMode: Proxy}, whose traffic must
      * pass through the load balancer (KEP-1860).
      */
-    private static List<String> balancer(Service service) {
+    private List<String> balancer(Service service) {
         var status = service.getStatus();
         if (!isLoadBalancer(service.getSpec())
                 || status == null
@@ -248,9 +264,9 @@ final class ServicePortReader {
         }
         return status.getLoadBalancer().getIngress().stream()
                 .filter(ingress -> !"Proxy".equals(ingress.getIpMode()))
-                .map(LoadBalancerIngress::getIp)
-                .filter(address -> address != null && Ipv4Addresses.isAddress(address))
-                .filter(Ipv4Addresses::isRoutableUnicast)
+                .map(ingress -> IpAddresses.canonical(settings.family(), ingress.getIp()))
+                .filter(Objects::nonNull)
+                .filter(IpAddresses::isRoutableUnicast)
                 .toList();
     }
 

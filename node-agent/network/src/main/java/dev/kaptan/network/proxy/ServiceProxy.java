@@ -7,6 +7,8 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -35,11 +37,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Implements Services on this host, like kube-proxy. The rules remain after shutdown, so
- * connections and Services keep working until another proxy takes over or {@link #remove} is
- * called.
+ * Implements the Services of one IP family on this host, like a proxier of kube-proxy. The rules
+ * remain after shutdown, so connections and Services keep working until another proxy takes over or
+ * {@link #remove} is called.
  */
-public final class ServiceProxy implements AutoCloseable {
+public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
 
@@ -75,7 +77,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Map<String, List<NftElementClaim>> changedHostPorts = new ConcurrentHashMap<>();
     private final NftRuleSource extraRules;
     private final ServiceHealthServer health;
-    private final HostListeningPorts listeningPorts = new HostListeningPorts();
+    private final HostListeningPorts listeningPorts;
     private final ServiceAddressWarningReporter addressWarnings;
     private final ObjectIsolation<ObjectKey> isolation = ObjectIsolation.logging("Service");
     private final SyncBarrier syncs = new SyncBarrier();
@@ -106,13 +108,15 @@ public final class ServiceProxy implements AutoCloseable {
             Supplier<String> zone,
             WarningEventReporter warningEvents) {
         this.settings = settings;
+        this.listeningPorts = new HostListeningPorts(settings.family());
         this.rules = new NftTableSyncer(new NftScriptWriter(settings), host, flows);
         this.health = new ServiceHealthServer(settings.listenAddresses());
         this.bridge = new PodBridgeConfigurer(new InterfaceAddresses(), host);
         this.firewall =
                 DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork());
         this.extraRules = extraRules;
-        this.routes = new ServiceCidrRouteInstaller(host, settings.networks());
+        this.routes =
+                new ServiceCidrRouteInstaller(host, settings.podNetwork(), settings.networks());
         this.podRoute = new PodRouteGuard(host, settings.podNetwork());
         this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
@@ -120,7 +124,11 @@ public final class ServiceProxy implements AutoCloseable {
         this.addressWarnings =
                 new ServiceAddressWarningReporter(
                         warningEvents, (namespace, name) -> services.store().get(namespace, name));
-        this.controller = controllers.controller("service_proxy", 1, syncKey -> syncRules());
+        this.controller =
+                controllers.controller(
+                        settings.family().select("service_proxy", "service_proxy_ipv6"),
+                        1,
+                        syncKey -> syncRules());
         this.writes = ProxyMetrics.syncDuration(controllers.meters());
     }
 
@@ -149,7 +157,7 @@ public final class ServiceProxy implements AutoCloseable {
     /**
      * Removes any rules and routes that a proxy with these settings left on a host.
      *
-     * @param serviceNetworks all Service CIDRs
+     * @param serviceNetworks all Service CIDRs of the Pod network's family
      * @throws IOException if {@code nft} is missing or fails
      */
     public static void remove(
@@ -158,18 +166,19 @@ public final class ServiceProxy implements AutoCloseable {
             String podNetwork,
             List<String> serviceNetworks)
             throws IOException, InterruptedException {
-        new ServiceCidrRouteInstaller(host, serviceNetworks).remove();
+        new ServiceCidrRouteInstaller(host, podNetwork, serviceNetworks).remove();
         new PodRouteGuard(host, podNetwork).remove();
         DockerUserChainRule.ofServices(host, table, podNetwork).remove();
-        host.runNft(NftScriptWriter.remove(table));
+        host.runNft(NftSyntax.deleteTables(table));
     }
 
-    /**
-     * Returns the host's address on the Pod bridge, where servers passed to {@link #serve} must
-     * listen.
-     */
-    public String bridgeAddress() {
-        return settings.bridgeAddress();
+    public IpFamily family() {
+        return settings.family();
+    }
+
+    @Override
+    public List<String> bridgeAddresses() {
+        return List.of(settings.bridgeAddress());
     }
 
     /**
@@ -195,25 +204,24 @@ public final class ServiceProxy implements AutoCloseable {
      */
     public void advertise(String address) {
         advertisedAddress =
-                Ipv4Addresses.isAddress(address) && Ipv4Addresses.isRoutableUnicast(address)
+                IpAddress.isValid(address) && IpAddresses.isRoutableUnicast(address)
                         ? address
                         : null;
     }
 
-    /**
-     * Routes a Service without endpoints to a server on this host.
-     *
-     * @param server null to remove the route
-     */
+    @Override
     public void serve(ObjectKey service, @Nullable HostProxyEndpoint server) {
-        ports.setHostProxy(service, server == null ? null : server.advertisedAt(advertisedAddress));
+        ports.setHostProxy(
+                service,
+                server == null ? null : server.advertisedAt(advertisedAddress).in(family()));
         enqueue(service);
     }
 
     /**
      * Replaces the host ports of a Pod. Pass an empty list if the Pod has none or has terminated.
      */
-    public void hostPorts(String podUid, List<PodHostPort> ports) {
+    public void hostPorts(String podUid, List<PodHostPort> all) {
+        var ports = all.stream().filter(port -> port.family() == family()).toList();
         changedHostPorts.put(
                 podUid, ports.stream().flatMap(port -> port.claims().stream()).toList());
         this.ports.setHostPorts(podUid, ports).forEach(this::enqueue);
@@ -251,8 +259,8 @@ public final class ServiceProxy implements AutoCloseable {
         var listening = listeningPorts.read();
         rules.replace("/machine", HostListeningPorts.claims(listening));
         addressWarnings.report(rules.desiredRules(), listening);
-        bridge.prepare(settings.podNetwork());
-        rules.replace("/bridges", bridge.claims());
+        bridge.prepare(settings);
+        rules.replace("/bridges", bridge.claims(settings));
         if (tableLost.getAndSet(false)) {
             rules.invalidate();
             firewallRuleInstalled = false;
@@ -292,7 +300,7 @@ public final class ServiceProxy implements AutoCloseable {
      */
     public void prepareBridge() throws InterruptedException {
         try {
-            if (bridge.prepare(settings.podNetwork())) {
+            if (bridge.prepare(settings)) {
                 controller.queue().add(SyncKey.RULES);
             }
         } catch (IOException e) {
@@ -398,10 +406,10 @@ public final class ServiceProxy implements AutoCloseable {
         }
         var all = ports.of(service, EndpointSliceIndex.of(slices, key), warnings::add);
         addressWarnings.setLimitWarnings(key, warnings);
-        var port = service.getSpec().getHealthCheckNodePort();
+
         health.update(
                 key,
-                port == null ? 0 : port,
+                ports.healthCheckPort(service),
                 (int)
                         all.stream()
                                 .flatMap(each -> each.endpoints().stream())
@@ -415,7 +423,9 @@ public final class ServiceProxy implements AutoCloseable {
                         ? ServiceRulePlanner.reserveEndpoints(all)
                         : List.<NftElementClaim>of();
         return Stream.of(
-                        ServiceRulePlanner.of(all), kept, ports.server(key).claims(bridgeAddress()))
+                        ServiceRulePlanner.of(all),
+                        kept,
+                        ports.server(key).claims(settings.bridgeAddress()))
                 .flatMap(List::stream)
                 .map(claim -> claim.since(created))
                 .toList();

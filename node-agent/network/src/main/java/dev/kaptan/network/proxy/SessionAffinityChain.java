@@ -1,5 +1,6 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.proxy.ServiceChain.FrontendType;
 
 import java.util.List;
@@ -18,7 +19,8 @@ import java.util.List;
  * @param endpoints the number of endpoints
  * @param seconds the affinity timeout after a client's last connection
  */
-record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoints, int seconds)
+record SessionAffinityChain(
+        IpFamily family, FrontendType frontendType, boolean local, int endpoints, int seconds)
         implements NftChain {
 
     /**
@@ -27,7 +29,15 @@ record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoi
      */
     static final String CLIENTS = "clients";
 
-    private static final String CLIENT = "ip saddr . ip protocol . ct mark";
+    /**
+     * Returns the type of {@value #CLIENTS}. An IPv6 client is stored as a hash of its address.
+     * Clients with the same hash share an endpoint.
+     */
+    static String clientsType(IpFamily family) {
+        return family.select(
+                "type ipv4_addr . inet_proto . mark : classid",
+                "typeof numgen random mod 2 . meta l4proto . ct mark : meta priority");
+    }
 
     @Override
     public String name() {
@@ -58,17 +68,16 @@ record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoi
 
     /**
      * Returns the conntrack mark that identifies a Service port in affinity entries. Marks can
-     * collide only if the Service CIDR is larger than a /16. Colliding Services overwrite each
-     * other's entry for a client.
+     * collide only if the Service CIDR is larger than a /16 or /112. Colliding Services overwrite
+     * each other's entry for a client.
      */
     static String portMark(String clusterAddress, int port) {
-        return "0x%08x"
-                .formatted(Integer.rotateLeft(Ipv4Addresses.number(clusterAddress), 16) ^ port);
+        return "0x%08x".formatted(Integer.rotateLeft(IpAddresses.id(clusterAddress), 16) ^ port);
     }
 
     /** Returns an endpoint's ID, formatted as an nftables priority. */
     static String endpointPriority(ProxyEndpoint endpoint) {
-        return priority(Ipv4Addresses.number(endpoint.address()) ^ endpoint.port() * 0x9e3779b1);
+        return priority(IpAddresses.id(endpoint.address()) ^ endpoint.port() * 0x9e3779b1);
     }
 
     static String priority(int number) {
@@ -77,22 +86,25 @@ record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoi
 
     @Override
     public List<String> rules() {
+        var client =
+                family.select("ip saddr", "jhash ip6 saddr mod 4294967295 seed 1")
+                        + " . ip protocol . ct mark";
         var carryPort = "ct mark set %s map @%s".formatted(frontendType.key(), ports(frontendType));
         var remember =
-                "update @%s { %s timeout %ds : meta priority }".formatted(CLIENTS, CLIENT, seconds);
+                "update @%s { %s timeout %ds : meta priority }".formatted(CLIENTS, client, seconds);
         var lead =
                 "meta l4proto { tcp, udp, sctp } dnat ip to %s . meta priority map @%s"
                         .formatted(frontendType.key(), known(frontendType, local));
         return List.of(
                 carryPort,
-                "meta priority set %s map @%s %s".formatted(CLIENT, CLIENTS, remember),
+                "meta priority set %s map @%s %s".formatted(client, CLIENTS, remember),
                 "ct mark set 0",
                 lead,
                 "ct mark set numgen random mod " + endpoints,
                 "meta priority set %s . ct mark map @%s"
                         .formatted(frontendType.key(), choices(frontendType, local)),
                 carryPort,
-                "delete @%s { %s : meta priority }".formatted(CLIENTS, CLIENT),
+                "delete @%s { %s : meta priority }".formatted(CLIENTS, client),
                 remember,
                 "ct mark set 0",
                 lead);

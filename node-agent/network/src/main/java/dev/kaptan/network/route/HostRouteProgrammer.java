@@ -6,7 +6,6 @@ import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +46,15 @@ final class HostRouteProgrammer {
         this.host = host;
         this.table = InterHostNftTable.forCluster(serviceTable, podNetwork);
         this.firewall = firewall(host, table);
-        this.device = VxlanTunnel.device(serviceTable);
+        this.device = VxlanTunnel.device(serviceTable, table.family());
     }
 
     /** Returns the firewall exception for traffic from other cluster hosts to Pods. */
     private static DockerUserChainRule firewall(
             PrivilegedHostAccess host, InterHostNftTable table) {
         var marked = InterHostNftTable.MARK + "/" + InterHostNftTable.MARK;
-        return new DockerUserChainRule(host, table.name(), List.of("-m", "mark", "--mark", marked));
+        return new DockerUserChainRule(
+                host, table.family(), table.name(), List.of("-m", "mark", "--mark", marked));
     }
 
     /**
@@ -76,7 +76,10 @@ final class HostRouteProgrammer {
         }
         ranges = desired.ranges();
         var tunnel = desired.tunnel();
-        boolean open = tunnel == null ? deleteTunnel() : ensureTunnel(tunnel, desired.tunnelled());
+        if (tunnel == null && !before.isEmpty()) {
+            deleteTunnel();
+        }
+        boolean open = tunnel != null && ensureTunnel(tunnel, desired.tunnelled());
         var routeErrors = new TreeMap<String, String>();
         for (var far : desired.remote().addresses().entrySet()) {
             var peer = far.getValue();
@@ -117,9 +120,9 @@ final class HostRouteProgrammer {
     }
 
     /** Deletes the VXLAN device, if it exists. The kernel then removes all routes through it. */
-    private boolean deleteTunnel() throws IOException, InterruptedException {
+    private void deleteTunnel() throws InterruptedException {
         tunnelPeers = Set.of();
-        return NetworkInterface.getByName(device) == null || host.run(delete(device));
+        host.run(delete(device));
     }
 
     private static List<String> delete(String device) {
@@ -157,8 +160,17 @@ final class HostRouteProgrammer {
     static void remove(PrivilegedHostAccess host, String serviceTable, String podNetwork)
             throws IOException, InterruptedException {
         var table = InterHostNftTable.forCluster(serviceTable, podNetwork);
-        host.run(List.of("ip", "route", "flush", "root", podNetwork, "proto", PROTOCOL));
-        host.run(delete(VxlanTunnel.device(serviceTable)));
+        host.run(
+                List.of(
+                        "ip",
+                        table.family().select("-4", "-6"),
+                        "route",
+                        "flush",
+                        "root",
+                        podNetwork,
+                        "proto",
+                        PROTOCOL));
+        host.run(delete(VxlanTunnel.device(serviceTable, table.family())));
         firewall(host, table).remove();
         host.runNft(table.remove());
     }

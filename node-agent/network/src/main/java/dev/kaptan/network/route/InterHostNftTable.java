@@ -2,7 +2,9 @@ package dev.kaptan.network.route;
 
 import static java.util.stream.Collectors.joining;
 
-import org.jspecify.annotations.Nullable;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.network.proxy.IpAddresses;
+import dev.kaptan.network.proxy.NftSyntax;
 
 import java.util.Collection;
 import java.util.TreeSet;
@@ -25,7 +27,7 @@ record InterHostNftTable(String name, String podNetwork) {
             """
             table ip %1$s {
               set far_pods { type ipv4_addr; flags interval; elements = { %3$s }; }
-              set machines { type ipv4_addr; elements = { %4$s }; }
+              set machines { type ipv4_addr;%4$s }
               chain prerouting {
                 type filter hook prerouting priority mangle
                 ip daddr %2$s ip saddr @far_pods meta mark set meta mark or %5$s
@@ -38,11 +40,7 @@ record InterHostNftTable(String name, String podNetwork) {
             %6$s}
             """;
 
-    /**
-     * Clamps the TCP MSS to the tunnel's MTU and accepts VXLAN packets only from cluster hosts, so
-     * that other senders cannot reach Pods. The VNI is at offset 12 from the start of the UDP
-     * header.
-     */
+    /** Clamps the TCP MSS to the tunnel's MTU. */
     private static final String TUNNEL =
             """
               chain forward {
@@ -50,32 +48,61 @@ record InterHostNftTable(String name, String podNetwork) {
                 oifname "%1$s" tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
                 iifname "%1$s" tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
               }
+            """;
+
+    /**
+     * Accepts VXLAN packets only from cluster hosts, so that other senders cannot reach Pods. The
+     * VNI is at offset 12 from the start of the UDP header. The table has the family of the hosts'
+     * addresses.
+     */
+    private static final String TUNNEL_INPUT =
+            """
+            table ip %s {
+              set peers { type ipv4_addr;%s }
               chain input {
                 type filter hook input priority filter
-                udp dport %2$d @th,96,24 %3$d ip saddr != @machines drop
+                udp dport %d @th,96,24 %d ip saddr != @peers drop
               }
+            }
             """;
 
     /** Returns a cluster's table, named after its Service table. */
     static InterHostNftTable forCluster(String serviceTable, String podNetwork) {
-        return new InterHostNftTable(serviceTable + "_machines", podNetwork);
+        return new InterHostNftTable(
+                serviceTable + IpFamily.of(podNetwork).select("_machines", "_machines_v6"),
+                podNetwork);
+    }
+
+    IpFamily family() {
+        return IpFamily.of(podNetwork);
     }
 
     String replaceScript(PodRoutePlan routePlan) {
-        return remove()
-                + TEXT.formatted(
+        var tunnel = routePlan.tunnel();
+        var routed =
+                TEXT.formatted(
                         name,
                         podNetwork,
                         elements(routePlan.ranges()),
-                        elements(routePlan.remote().addresses().values()),
+                        hosts(routePlan, family()),
                         MARK,
-                        tunnel(routePlan.tunnel()));
+                        tunnel == null ? "" : TUNNEL.formatted(tunnel.device()));
+        return remove()
+                + NftSyntax.translate(family(), routed)
+                + (tunnel == null ? "" : input(routePlan, tunnel));
     }
 
-    private static String tunnel(@Nullable VxlanTunnel tunnel) {
-        return tunnel == null
-                ? ""
-                : TUNNEL.formatted(tunnel.device(), VxlanTunnel.PORT, tunnel.vni());
+    private String input(PodRoutePlan routePlan, VxlanTunnel tunnel) {
+        var underlay = IpFamily.of(tunnel.hostAddress());
+        return NftSyntax.translate(
+                underlay,
+                TUNNEL_INPUT.formatted(
+                        name, hosts(routePlan, underlay), VxlanTunnel.PORT, tunnel.vni()));
+    }
+
+    private static String hosts(PodRoutePlan routePlan, IpFamily family) {
+        var hosts = IpAddresses.select(family, routePlan.remote().addresses().values().stream());
+        return hosts.isEmpty() ? "" : " elements = { %s };".formatted(elements(hosts));
     }
 
     private static String elements(Collection<String> all) {
@@ -84,6 +111,6 @@ record InterHostNftTable(String name, String podNetwork) {
 
     /** Returns a script that deletes the table if it exists. */
     String remove() {
-        return "table ip %1$s\ndelete table ip %1$s\n".formatted(name);
+        return NftSyntax.deleteTables(name);
     }
 }

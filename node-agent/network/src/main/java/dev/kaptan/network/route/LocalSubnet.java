@@ -1,6 +1,7 @@
 package dev.kaptan.network.route;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.network.proxy.IpAddresses;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ record LocalSubnet(String range, int mtu) {
             return null;
         }
         for (InterfaceAddress each : device.getInterfaceAddresses()) {
-            if (each.getAddress().getHostAddress().equals(address)) {
+            if (IpAddress.of(each.getAddress()).toString().equals(address)) {
                 return new LocalSubnet(
                         address + "/" + each.getNetworkPrefixLength(), device.getMTU());
             }
@@ -33,6 +34,6 @@ record LocalSubnet(String range, int mtu) {
     }
 
     boolean contains(String address) {
-        return Ipv4Addresses.isWithin(address, range);
+        return IpAddresses.isWithin(address, range);
     }
 }

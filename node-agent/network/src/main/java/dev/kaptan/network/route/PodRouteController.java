@@ -7,6 +7,7 @@ import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -25,8 +26,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Maintains routes to the Pods on every other host. It changes nothing in a single-host cluster.
- * Routes, rules and the tunnel remain after shutdown, so that connections survive.
+ * Maintains the routes of one IP family to the Pods on every other host. It changes nothing in a
+ * single-host cluster. Routes, rules and the tunnel remain after shutdown, so that connections
+ * survive.
  */
 public final class PodRouteController implements AutoCloseable {
 
@@ -72,7 +74,11 @@ public final class PodRouteController implements AutoCloseable {
         this.podNetwork = podNetwork;
         this.localNodes = Set.copyOf(localNodes);
         this.events = events;
-        this.controller = controllers.controller("machine_routes", 1, syncKey -> sync());
+        this.controller =
+                controllers.controller(
+                        IpFamily.of(podNetwork).select("machine_routes", "machine_routes_ipv6"),
+                        1,
+                        syncKey -> sync());
         this.nodes = informers.of(Node.class);
         this.settings =
                 informers.of(WatchedResource.of(Namespace.class, "metadata.name=kube-system"));

@@ -2,8 +2,11 @@ package dev.kaptan.network.route;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.jspecify.annotations.Nullable;
 
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -19,7 +22,8 @@ record PodRoutePlan(RemotePodCidrs remote, Set<String> tunnelled, @Nullable Vxla
 
     /**
      * Chooses a direct route or the tunnel for each host. Both ends choose the same, because the
-     * choice depends on whether a router is between them.
+     * choice depends on whether a router is between them. A Pod CIDR of another family than its
+     * host's address always needs the tunnel.
      *
      * @param network this host's subnet, or null if unknown, for example before its Node has an
      *     address
@@ -31,13 +35,17 @@ record PodRoutePlan(RemotePodCidrs remote, Set<String> tunnelled, @Nullable Vxla
             @Nullable LocalSubnet network,
             @Nullable VxlanTunnel tunnel) {
         var tunnelled =
-                remote.addresses().values().stream()
-                        .filter(host ->
-                                switch (mode) {
-                                    case AUTO -> network != null && !network.contains(host);
-                                    case ROUTES -> false;
-                                    case VXLAN -> true;
-                                })
+                remote.addresses().entrySet().stream()
+                        .filter(route ->
+                                IpFamily.of(route.getKey()) != IpFamily.of(route.getValue())
+                                        || switch (mode) {
+                                            case AUTO ->
+                                                    network != null
+                                                            && !network.contains(route.getValue());
+                                            case ROUTES -> false;
+                                            case VXLAN -> true;
+                                        })
+                        .map(Map.Entry::getValue)
                         .collect(toUnmodifiableSet());
         return new PodRoutePlan(remote, tunnelled, tunnelled.isEmpty() ? null : tunnel);
     }

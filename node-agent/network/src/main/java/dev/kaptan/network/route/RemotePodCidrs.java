@@ -1,6 +1,9 @@
 package dev.kaptan.network.route;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.network.proxy.IpAddresses;
 
 import io.fabric8.kubernetes.api.model.Node;
 
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The Pod CIDRs of other hosts.
  *
- * @param addresses the host address for each Pod CIDR
+ * @param addresses the host's primary address for each Pod CIDR, which may be of the other family
  */
 record RemotePodCidrs(Map<String, String> addresses) {
 
@@ -50,17 +53,24 @@ record RemotePodCidrs(Map<String, String> addresses) {
             Collection<Node> nodes, Predicate<String> names, String podNetwork) {
         var addresses = new TreeMap<String, String>();
         for (var node : nodes) {
-            var range = node.getSpec() == null ? null : node.getSpec().getPodCIDR();
             var address = address(node);
-            if (names.test(node.getMetadata().getName())
-                    && range != null
-                    && Ipv4Addresses.isCidr(range)
-                    && Ipv4Addresses.isPartOf(range, podNetwork)
-                    && isHostAddress(address, podNetwork)) {
-                addresses.putIfAbsent(range, address);
+            if (names.test(node.getMetadata().getName()) && isHostAddress(address, podNetwork)) {
+                ranges(node)
+                        .filter(range -> IpAddresses.isPartOf(range, podNetwork))
+                        .forEach(range ->
+                                addresses.putIfAbsent(
+                                        IpPrefix.parse(range).masked().toString(),
+                                        IpAddress.canonical(address)));
             }
         }
         return addresses;
+    }
+
+    private static Stream<String> ranges(Node node) {
+        var spec = node.getSpec();
+        return spec == null
+                ? Stream.of()
+                : Stream.concat(Stream.ofNullable(spec.getPodCIDR()), spec.getPodCIDRs().stream());
     }
 
     private static String address(Node node) {
@@ -74,9 +84,10 @@ record RemotePodCidrs(Map<String, String> addresses) {
     }
 
     private static boolean isHostAddress(String address, String podNetwork) {
-        return Ipv4Addresses.isAddress(address)
+        return IpAddresses.canonical(IpFamily.of(address), address) != null
+                && !IpAddresses.isWithin(address, "::/96")
                 && !address.startsWith("127.")
                 && !address.startsWith("0.")
-                && !Ipv4Addresses.isWithin(address, podNetwork);
+                && !IpAddresses.isWithin(address, podNetwork);
     }
 }

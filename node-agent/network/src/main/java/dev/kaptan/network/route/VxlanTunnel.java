@@ -1,17 +1,18 @@
 package dev.kaptan.network.route;
 
-import dev.kaptan.network.proxy.Ipv4Addresses;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.network.proxy.IpAddresses;
 
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.HexFormat;
 import java.util.List;
 
 /**
- * This host's VXLAN device (RFC 7348). Its MAC address is derived from the host's IP address, so
- * hosts need not exchange any tunnel settings.
+ * This host's VXLAN device (RFC 7348) for the Pods of one IP family. Its MAC address is derived
+ * from the host's IP address, so hosts need not exchange any tunnel settings.
  *
  * @param device the device name
  * @param vni the VXLAN network identifier, the same on all hosts of a cluster
@@ -24,8 +25,8 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
     /** Linux's default VXLAN port, which flannel also uses. */
     static final int PORT = 8472;
 
-    /** The size of the Ethernet, VXLAN, UDP and IPv4 headers added to each packet. */
-    private static final int OVERHEAD = 50;
+    /** The size of the Ethernet, VXLAN and UDP headers added to each packet. */
+    private static final int OVERHEAD = 30;
 
     /** The kernel's limit for interface names. */
     private static final int MAX_NAME_LENGTH = 15;
@@ -43,34 +44,32 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
             String hostAddress,
             String range,
             int lowerMtu) {
-        var last = Ipv4Addresses.last(range);
+        var last = IpAddresses.last(range);
         return new VxlanTunnel(
-                device(serviceTable),
-                Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) >>> 8,
+                device(serviceTable, IpFamily.of(podNetwork)),
+                IpAddresses.id(IpAddresses.first(podNetwork)) >>> 8,
                 hostAddress,
                 // The source address is the last one in this host's Pod CIDR, or the first one if
                 // the last is the Pod network's broadcast address.
-                last.equals(Ipv4Addresses.last(podNetwork)) ? Ipv4Addresses.first(range) : last,
-                lowerMtu - OVERHEAD);
+                last.equals(IpAddresses.last(podNetwork)) ? IpAddresses.first(range) : last,
+                lowerMtu - OVERHEAD - IpFamily.of(hostAddress).select(20, 40));
     }
 
     /**
      * Derives the device name from the cluster's nftables table name, so that each cluster has its
      * own device.
      */
-    static String device(String serviceTable) {
-        return serviceTable.length() <= MAX_NAME_LENGTH
-                ? serviceTable
-                : "kaptan_%08x".formatted(serviceTable.hashCode());
+    static String device(String serviceTable, IpFamily family) {
+        var name = serviceTable + family.select("", "_v6");
+        return name.length() <= MAX_NAME_LENGTH ? name : "kaptan_%08x".formatted(name.hashCode());
     }
 
     /**
-     * Returns the MAC address of a host's VXLAN device: a fixed prefix followed by the host's IP
-     * address.
+     * Returns the MAC address of a host's VXLAN device: a fixed prefix followed by the {@link
+     * IpAddresses#id} of the host.
      */
     static String hardwareAddress(String hostAddress) {
-        return "ae:4b:"
-                + HexFormat.ofDelimiter(":").formatHex(bytes(Ipv4Addresses.number(hostAddress)));
+        return "ae:4b:" + HexFormat.ofDelimiter(":").formatHex(bytes(IpAddresses.id(hostAddress)));
     }
 
     private static byte[] bytes(int number) {
@@ -88,8 +87,8 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
                         .formatHex(found.getHardwareAddress())
                         .equals(hardwareAddress(hostAddress))
                 && found.inetAddresses()
-                        .filter(Inet4Address.class::isInstance)
-                        .map(InetAddress::getHostAddress)
+                        .filter(address -> !address.isLinkLocalAddress())
+                        .map(address -> IpAddress.of(address).toString())
                         .toList()
                         .equals(List.of(source));
     }
@@ -105,7 +104,9 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
     }
 
     List<String> address() {
-        return command("ip address replace %s/32 dev %s", source, device);
+        return command(
+                "ip address replace %s dev %s%s",
+                source, device, IpFamily.of(source).select("", " nodad"));
     }
 
     List<String> linkUp() {
@@ -118,7 +119,7 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
         return List.of(
                 command(
                         "ip neighbour replace %s lladdr %s dev %s nud permanent",
-                        peer, hardware, device),
+                        gateway(peer), hardware, device),
                 command("bridge fdb replace %s dev %s dst %s", hardware, device, peer));
     }
 
@@ -126,13 +127,22 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
     List<List<String>> deleteEntries(String peer) {
         var hardware = hardwareAddress(peer);
         return List.of(
-                command("ip neighbour delete %s dev %s", peer, device),
+                command("ip neighbour delete %s dev %s", gateway(peer), device),
                 command("bridge fdb delete %s dev %s dst %s", hardware, device, peer));
     }
 
     /** Returns the next-hop arguments for a route to a peer's Pods. */
     List<String> nextHop(String peer) {
-        return command("via %s dev %s onlink", peer, device);
+        return command("via %s dev %s onlink", gateway(peer), device);
+    }
+
+    /** Returns the address of a peer's neighbor entry, which must be of the Pods' family. */
+    private String gateway(String peer) {
+        int id = IpAddresses.id(peer);
+        return IpFamily.of(source)
+                .select(
+                        new Ipv4Address(id).toString(),
+                        "fe80::%x:%x".formatted(id >>> 16, id & 0xffff));
     }
 
     private static List<String> command(String text, Object... values) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -28,7 +29,9 @@ class PolicyLimitsTest {
                 "{metadata: {namespace: a}, spec: {policyTypes: [Egress], egress: [%s]}}"
                         .formatted(rules);
         return ParsedNetworkPolicy.of(
-                Serialization.unmarshal("---\n" + yaml, NetworkPolicy.class), rejections::add);
+                Serialization.unmarshal("---\n" + yaml, NetworkPolicy.class),
+                IpFamily.IPV4,
+                rejections::add);
     }
 
     /** Replaces each # with the element's index. */
@@ -118,7 +121,8 @@ class PolicyLimitsTest {
                         NetworkPolicy.class);
 
         planner.updatePolicy(
-                new ObjectKey("a", "damaged"), ParsedNetworkPolicy.of(policy, rejections::add));
+                new ObjectKey("a", "damaged"),
+                ParsedNetworkPolicy.of(policy, IpFamily.IPV4, rejections::add));
 
         assertThat(planner.admitsProxy("10.0.0.2", 80)).isFalse();
         assertThat(planner.admitsProxy("10.0.0.3", 80)).isTrue();

@@ -2,7 +2,9 @@ package dev.kaptan.network.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.proxy.NftElementClaim;
+import dev.kaptan.network.proxy.TestFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -51,7 +53,8 @@ class PolicyPlannerTest {
             var table = SimulatedTable.of(claims.values());
             assertThat(table.elements())
                     .as("seed %d, step %d", seed, step)
-                    .isEqualTo(SimulatedTable.of(cluster.plan().values()).elements());
+                    .isEqualTo(
+                            SimulatedTable.of(cluster.plan(TestFamily.IPV4).values()).elements());
             for (int i = 0; i < 40; i++) {
                 var packet = packet(changes);
                 boolean expected = cluster.allows(packet);
@@ -101,7 +104,8 @@ class PolicyPlannerTest {
                 changes.policy(cluster);
                 cluster.policies()
                         .forEach((key, each) ->
-                                book.updatePolicy(key, ParsedNetworkPolicy.of(each, _ -> {})));
+                                book.updatePolicy(
+                                        key, ParsedNetworkPolicy.of(each, IpFamily.IPV4, _ -> {})));
             }
         }
     }
@@ -140,7 +144,8 @@ class PolicyPlannerTest {
         book.updatePod(
                 new ObjectKey("a", "p"),
                 new PolicyPod("a", Map.of(), "10.0.1.1", false, List.of()));
-        book.updatePolicy(ObjectKey.of(policy), ParsedNetworkPolicy.of(policy, _ -> {}));
+        book.updatePolicy(
+                ObjectKey.of(policy), ParsedNetworkPolicy.of(policy, IpFamily.IPV4, _ -> {}));
         assertThat(book.admitsProxy("10.0.1.1", 8080)).isEqualTo(admitted);
     }
 
@@ -157,7 +162,7 @@ class PolicyPlannerTest {
         book.updateNamespace("a", Map.of());
         book.updatePod(
                 new ObjectKey("a", "p"), new PolicyPod("a", Map.of(), "10.0.0.1", true, List.of()));
-        book.updatePolicy(key, ParsedNetworkPolicy.of(policy, _ -> {}));
+        book.updatePolicy(key, ParsedNetworkPolicy.of(policy, IpFamily.IPV4, _ -> {}));
         claims.putAll(book.drainChanges());
         assertThat(
                         SimulatedTable.of(claims.values())
@@ -188,7 +193,7 @@ class PolicyPlannerTest {
                         .endSpec()
                         .build();
         var allowance =
-                ParsedNetworkPolicy.of(policy, _ -> {})
+                ParsedNetworkPolicy.of(policy, IpFamily.IPV4, _ -> {})
                         .allowed()
                         .getOrDefault(TrafficDirection.INGRESS, List.of())
                         .getFirst();
@@ -210,10 +215,12 @@ class PolicyPlannerTest {
         var changes = new RandomPolicyChanges(new SplittableRandom(1), HERE, ELSEWHERE, BLOCKS);
         changes.populate(cluster);
         changes.policy(cluster);
-        assertThat(SimulatedTable.of(cluster.plan().values()).elements()).isNotEmpty();
+        assertThat(SimulatedTable.of(cluster.plan(TestFamily.IPV4).values()).elements())
+                .isNotEmpty();
         var key = cluster.policies().keySet().iterator().next();
         cluster.pods().forEach((name, pod) -> book.updatePod(name, ReferenceCluster.facts(pod)));
-        book.updatePolicy(key, ParsedNetworkPolicy.of(cluster.policies().get(key), _ -> {}));
+        book.updatePolicy(
+                key, ParsedNetworkPolicy.of(cluster.policies().get(key), IpFamily.IPV4, _ -> {}));
         claims.putAll(book.drainChanges());
         book.updatePolicy(new ObjectKey(key.namespace(), key.name()), null);
         claims.putAll(book.drainChanges());

@@ -2,6 +2,7 @@ package dev.kaptan.network.policy;
 
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.network.proxy.NftElementClaim;
+import dev.kaptan.network.proxy.TestFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -33,11 +34,13 @@ public record ReferenceCluster(
     }
 
     /** Returns the planner's claims for this cluster, by owner. */
-    public Map<String, List<NftElementClaim>> plan() {
-        var book = new PolicyPlanner(List.of("10.96.0.10"), "10.211.0.1");
-        pods.forEach((key, pod) -> book.updatePod(key, facts(pod)));
-        policies.forEach(
-                (key, policy) -> book.updatePolicy(key, ParsedNetworkPolicy.of(policy, _ -> {})));
+    public Map<String, List<NftElementClaim>> plan(TestFamily family) {
+        var book = new PolicyPlanner(List.of(family.of("10.96.0.10")), family.of("10.211.0.1"));
+        pods.forEach((key, pod) -> book.updatePod(key, facts(family.of(pod))));
+        policies.forEach((key, policy) ->
+                book.updatePolicy(
+                        key,
+                        ParsedNetworkPolicy.of(family.of(policy), family.ipFamily(), _ -> {})));
         namespaces.forEach(book::updateNamespace);
         return book.drainChanges();
     }

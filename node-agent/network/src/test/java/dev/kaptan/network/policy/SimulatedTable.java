@@ -6,6 +6,7 @@ import dev.kaptan.network.proxy.NftElement;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftObject;
 
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structure
         var protocol = packet.protocol().toLowerCase(java.util.Locale.ROOT);
         return switch (port) {
             case RulePort.NumericPorts(var desired, var numbers) ->
-                    desired.equals(protocol) && numbers.contains(packet.port());
+                    desired.equals(protocol) && numbers.contains(BigInteger.valueOf(packet.port()));
             case RulePort.NamedPorts(var podSet) ->
                     has(podSet, packet.to() + " . " + protocol + " . " + packet.port());
         };

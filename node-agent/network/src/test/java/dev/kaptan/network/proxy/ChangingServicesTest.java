@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -47,7 +48,7 @@ class ChangingServicesTest {
 
     @BeforeAll
     static void setUp() throws Exception {
-        testNetwork = new TestNetwork();
+        testNetwork = new TestNetwork(TestFamily.IPV4);
     }
 
     @AfterAll
@@ -340,7 +341,7 @@ class ChangingServicesTest {
         reconciler.replace(
                 "/machine",
                 HostListeningPorts.claims(
-                        testNetwork.node.call(() -> new HostListeningPorts().read())));
+                        testNetwork.node.call(() -> new HostListeningPorts(IpFamily.IPV4).read())));
         for (var slices : List.of(List.of(scenario.slice()), List.<EndpointSlice>of())) {
             write(service, slices);
             for (var protocol : List.of("tcp", "udp")) {
@@ -436,7 +437,9 @@ class ChangingServicesTest {
         serve(ONE);
         var routes =
                 new ServiceCidrRouteInstaller(
-                        new DirectPrivilegedHostAccess(), List.of("10.96.0.0/16", "172.30.0.0/16"));
+                        new DirectPrivilegedHostAccess(),
+                        SETTINGS.podNetwork(),
+                        List.of("10.96.0.0/16", "172.30.0.0/16"));
         var client = new EchoClient(testNetwork.node, null);
         testNetwork.node.sh("ip route delete default");
         try {

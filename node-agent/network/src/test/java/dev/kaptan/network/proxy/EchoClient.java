@@ -22,6 +22,10 @@ import java.nio.charset.StandardCharsets;
  */
 public record EchoClient(NamespaceHost host, String address, int timeoutMillis) {
 
+    public EchoClient {
+        address = address == null ? null : host.family().of(address);
+    }
+
     public EchoClient(NamespaceHost host, String address) {
         this(host, address, TIMEOUT_MS);
     }
@@ -41,7 +45,8 @@ public record EchoClient(NamespaceHost host, String address, int timeoutMillis) 
 
     /** Returns the server's response, {@link #REJECTED} or {@link #TIME_OUT}. */
     public String request(String protocol, String target, int port) throws Exception {
-        return host.call(() -> protocol.equals("tcp") ? connect(target, port) : send(target, port));
+        var server = host.family().of(target);
+        return host.call(() -> protocol.equals("tcp") ? connect(server, port) : send(server, port));
     }
 
     private String connect(String target, int port) throws IOException {

@@ -3,6 +3,7 @@ package dev.kaptan.network.proxy;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ public final class EchoServer implements AutoCloseable {
     /** Sends one line immediately, then one for each line from the client. */
     private void serve(Socket client) {
         try (client) {
-            var response = response(client.getInetAddress().getHostAddress());
+            var response = response(client.getInetAddress());
             do {
                 client.getOutputStream().write(response);
             } while (client.getInputStream().read() >= 0);
@@ -50,8 +51,8 @@ public final class EchoServer implements AutoCloseable {
         }
     }
 
-    private byte[] response(String client) {
-        return (name + " " + client + "\n").getBytes(StandardCharsets.UTF_8);
+    private byte[] response(InetAddress client) {
+        return (name + " " + TestFamily.original(client) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     private void receive() {
@@ -59,7 +60,7 @@ public final class EchoServer implements AutoCloseable {
             try {
                 var packet = new DatagramPacket(new byte[100], 100);
                 datagrams.receive(packet);
-                packet.setData(response(packet.getAddress().getHostAddress()));
+                packet.setData(response(packet.getAddress()));
                 datagrams.send(packet);
             } catch (IOException e) {
                 // the response could not be delivered

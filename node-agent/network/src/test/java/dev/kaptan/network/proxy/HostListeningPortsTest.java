@@ -2,6 +2,8 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +30,8 @@ class HostListeningPortsTest {
     }
 
     private HostListeningPorts ports() {
-        return new HostListeningPorts(sockets, () -> Set.of("127.0.0.1", "192.0.2.7"));
+        return new HostListeningPorts(
+                IpFamily.IPV4, sockets, () -> Set.of("127.0.0.1", "192.0.2.7"));
     }
 
     @Test

@@ -7,10 +7,13 @@ import dev.kaptan.plugin.cache.ObjectKey;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,8 @@ import java.util.concurrent.FutureTask;
 /** Tests with real packets how Pods reach host ports and the agent's own servers. */
 @RequiresNetworkNamespaces
 @Timeout(300)
+@ParameterizedClass
+@EnumSource(TestFamily.class)
 class HostServerTrafficTest {
 
     private static final String DNS = "10.96.0.10";
@@ -37,21 +42,25 @@ class HostServerTrafficTest {
                     new ProxySettings.HostDns(DNS, DNS_PORT),
                     false);
 
+    private static ProxySettings settings;
     private static TestNetwork network;
 
     private final NftTableSyncer rules =
             new NftTableSyncer(
-                    new NftScriptWriter(SETTINGS),
+                    new NftScriptWriter(settings),
                     new DirectPrivilegedHostAccess(),
                     new NetlinkConntrack());
     private final EchoClient pod = new EchoClient(network.pod, null);
 
-    @BeforeAll
-    static void setUp() throws Exception {
-        network = new TestNetwork();
+    @Parameter TestFamily family;
+
+    @BeforeParameterizedClassInvocation
+    static void setUp(TestFamily family) throws Exception {
+        network = new TestNetwork(family);
+        settings = family.of(SETTINGS);
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void tearDown() throws Exception {
         network.close();
     }
@@ -75,16 +84,16 @@ class HostServerTrafficTest {
         for (var protocol : List.of("TCP", "UDP")) {
             spec.addNewPort().withName(protocol).withProtocol(protocol).withPort(port).endPort();
         }
-        return spec.endSpec().build();
+        return network.family.of(spec.endSpec().build());
     }
 
     /** Routes DNS and the Ingress to ports of the node, whether or not anything listens there. */
     private void route(int ingressPort) throws Exception {
-        var reader = new ServicePortReader(SETTINGS, () -> "");
+        var reader = new ServicePortReader(settings, () -> "");
         var ingress = service("ingress", INGRESS, 80);
         var server = new HostProxyEndpoint(Map.of(80, ingressPort), List.of());
         reader.setHostProxy(ObjectKey.of(ingress), server);
-        rules.replace("server", server.claims(TestNetwork.BRIDGE));
+        rules.replace("server", server.claims(settings.bridgeAddress()));
         for (var service : List.of(ingress, service("dns", DNS, 53))) {
             rules.replace(
                     service.getMetadata().getName(),
@@ -95,23 +104,36 @@ class HostServerTrafficTest {
 
     @Test
     void anIngressLeavesLocalhostToAPodWithThatHostPort() {
-        var reader = new ServicePortReader(SETTINGS, () -> "");
+        var reader = new ServicePortReader(settings, () -> "");
         var ingress = service("ingress", INGRESS, 80);
         var key = ObjectKey.of(ingress);
-        reader.setHostProxy(key, new HostProxyEndpoint(Map.of(80, 8001), List.of("127.0.0.1")));
+        reader.setHostProxy(
+                key,
+                new HostProxyEndpoint(Map.of(80, 8001), List.of("127.0.0.1"))
+                        .in(settings.family()));
 
         assertThat(
                         reader.setHostPorts(
                                 "uid",
-                                List.of(new PodHostPort("tcp", null, 80, "10.211.0.2", 80, null))))
+                                List.of(
+                                        new PodHostPort(
+                                                "tcp",
+                                                null,
+                                                80,
+                                                family.of("10.211.0.2"),
+                                                80,
+                                                null))))
                 .containsExactly(key);
         assertThat(reader.of(ingress, List.of(), _ -> {}).getFirst().externalAddresses()).isEmpty();
-        assertThat(reader.yieldedPorts(key)).containsExactly("127.0.0.1:80");
+        assertThat(reader.yieldedPorts(key)).containsExactly(family.of("127.0.0.1:80"));
 
         reader.setHostPorts(
-                "uid", List.of(new PodHostPort("tcp", "127.0.0.2", 80, "10.211.0.2", 80, null)));
+                "uid",
+                List.of(
+                        new PodHostPort(
+                                "tcp", "127.0.0.2", 80, family.of("10.211.0.2"), 80, null)));
         assertThat(reader.of(ingress, List.of(), _ -> {}).getFirst().externalAddresses())
-                .containsExactly("127.0.0.1");
+                .containsExactly(family.of("127.0.0.1"));
         assertThat(reader.yieldedPorts(key)).isEmpty();
     }
 
@@ -164,9 +186,9 @@ class HostServerTrafficTest {
                         "tcp",
                         nodeLoopback,
                         HOST_PORT,
-                        podAddress,
+                        network.family.of(podAddress),
                         TestNetwork.TARGET_PORT,
-                        TestNetwork.BRIDGE)
+                        settings.bridgeAddress())
                 .claims();
     }
 }

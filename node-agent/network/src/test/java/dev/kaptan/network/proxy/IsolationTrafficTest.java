@@ -3,10 +3,15 @@ package dev.kaptan.network.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -26,6 +31,8 @@ import java.util.stream.Stream;
 /** Tests with real packets what a node blocks from its Pods and from other hosts on the LAN. */
 @RequiresNetworkNamespaces
 @Timeout(300)
+@ParameterizedClass
+@EnumSource(TestFamily.class)
 class IsolationTrafficTest {
 
     private static final String P1 = "10.211.0.11";
@@ -40,9 +47,11 @@ class IsolationTrafficTest {
 
     private NftTableSyncer reconciler;
 
-    @BeforeAll
-    static void setUp() throws Exception {
-        testNetwork = new TestNetwork();
+    @Parameter TestFamily family;
+
+    @BeforeParameterizedClassInvocation
+    static void setUp(TestFamily family) throws Exception {
+        testNetwork = new TestNetwork(family);
         sysfs =
                 new ProcessBuilder(
                                 "ip",
@@ -56,7 +65,7 @@ class IsolationTrafficTest {
         assertThat(sysfs.getInputStream().read()).isNotNegative();
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void tearDown() throws Exception {
         sysfs.destroy();
         testNetwork.close();
@@ -65,48 +74,52 @@ class IsolationTrafficTest {
     /** Sets the node up as the agent does, with a Service and an engine's host port. */
     private void install(boolean externalTraffic) throws Exception {
         var settings =
-                new ProxySettings(
-                        "kaptan",
-                        "10.211.0.0/16",
-                        "10.96.0.0/16",
-                        "172.30.2.0/24",
-                        Set.of("node"),
-                        null,
-                        externalTraffic);
+                family.of(
+                        new ProxySettings(
+                                "kaptan",
+                                "10.211.0.0/16",
+                                "10.96.0.0/16",
+                                "172.30.2.0/24",
+                                Set.of("node"),
+                                null,
+                                externalTraffic));
         var bridge =
                 new PodBridgeConfigurer(
                         Path.of("/proc/" + sysfs.pid() + "/root/sys/class/net"),
                         Path.of("/proc/sys/net"),
-                        new InterfaceAddresses(),
+                        // The JDK lists only the IPv6 addresses of the process's own namespace.
+                        family == TestFamily.IPV4 ? new InterfaceAddresses() : _ -> Set.of("pods"),
                         new DirectPrivilegedHostAccess());
         reconciler =
                 new NftTableSyncer(
                         new NftScriptWriter(settings),
                         new DirectPrivilegedHostAccess(),
                         new NetlinkConntrack());
-        reconciler.replace(
-                "default/s1",
-                ServiceRulePlanner.of(
-                        new ServicePortReader(settings, () -> "")
-                                .of(SERVICE.service(), List.of(SERVICE.slice()), _ -> {})));
-        testNetwork.node.call(() -> bridge.prepare(settings.podNetwork()));
-        reconciler.replace("/bridges", bridge.claims());
+        reconciler.replace("default/s1", SERVICE.claims(family, settings));
+        testNetwork.node.call(() -> bridge.prepare(settings));
+        reconciler.replace("/bridges", bridge.claims(settings));
         reconciler.replace(
                 "pod",
                 Stream.of(
                                 new PodHostPort(
-                                        "tcp", null, HOST_PORT, P1, TestNetwork.TARGET_PORT, null),
+                                        "tcp",
+                                        null,
+                                        HOST_PORT,
+                                        family.of(P1),
+                                        TestNetwork.TARGET_PORT,
+                                        null),
                                 new PodHostPort(
                                         "udp",
-                                        "127.0.0.2",
+                                        family.of(otherAddress()),
                                         HOST_PORT,
-                                        P1,
+                                        family.of(P1),
                                         TestNetwork.TARGET_PORT,
                                         null))
                         .flatMap(port -> port.claims().stream())
                         .toList());
         write();
-        testNetwork.node.sh(
+        nft(
+                testNetwork.node,
                 """
                 nft -f - <<END
                 table ip engine {
@@ -116,7 +129,19 @@ class IsolationTrafficTest {
                 }
                 END
                 """
-                        .formatted(HOST_PORT, P1, TestNetwork.TARGET_PORT));
+                        .formatted(
+                                HOST_PORT,
+                                family.ipFamily().select(P1, "[" + P1 + "]"),
+                                TestNetwork.TARGET_PORT));
+    }
+
+    /** Returns a second address of the node. IPv6 has only one on loopback. */
+    private String otherAddress() {
+        return family.ipFamily().select("127.0.0.2", TestNetwork.BRIDGE);
+    }
+
+    private void nft(NamespaceHost host, String script) throws Exception {
+        host.sh(NftSyntax.translate(family.ipFamily(), script));
     }
 
     private void write() throws Exception {
@@ -182,7 +207,8 @@ class IsolationTrafficTest {
     @Test
     void aLanHostCannotSpoofAPodSourceAddress() throws Exception {
         testNetwork.outside.sh("ip address add 10.211.0.200/32 dev lan");
-        testNetwork.p1.sh(
+        nft(
+                testNetwork.p1,
                 "nft 'table ip seen { counter spoofed {}; chain input { type filter hook input"
                         + " priority 0; ip saddr 10.211.0.200 counter name spoofed; }; }'");
         var neighbour = new EchoClient(testNetwork.outside, "10.211.0.200").withShortTimeout();
@@ -190,7 +216,10 @@ class IsolationTrafficTest {
                 () ->
                         testNetwork.p1.call(() ->
                                 new DirectPrivilegedHostAccess()
-                                        .runNft("list counter ip seen spoofed"));
+                                        .runNft(
+                                                NftSyntax.translate(
+                                                        family.ipFamily(),
+                                                        "list counter ip seen spoofed")));
         install(false);
 
         neighbour.request("udp", P1, TestNetwork.TARGET_PORT);
@@ -212,7 +241,7 @@ class IsolationTrafficTest {
         for (var protocol : List.of("tcp", "udp")) {
             assertThat(host.request(protocol, "127.0.0.1", SERVICE.nodePort()))
                     .isEqualTo("p1 " + TestNetwork.BRIDGE);
-            assertThat(host.request(protocol, "127.0.0.2", HOST_PORT))
+            assertThat(host.request(protocol, otherAddress(), HOST_PORT))
                     .isEqualTo("p1 " + TestNetwork.BRIDGE);
             assertThat(host.request(protocol, "127.0.0.1", TestNetwork.TARGET_PORT))
                     .isEqualTo("n1 127.0.0.1");
@@ -220,8 +249,8 @@ class IsolationTrafficTest {
     }
 
     @Test
-    void podsReachNeitherEachOtherNorTheHostByIpv6() throws Exception {
-        assumeTrue(Ipv6DropChain.isNeeded(), "needs a kernel with IPv6");
+    void podsReachNeitherEachOtherNorTheHostByLinkLocalAddresses() throws Exception {
+        assumeTrue(NftSyntax.isSupported(IpFamily.IPV6), "needs a kernel with IPv6");
         testNetwork.node.sh(
                 "nft flush ruleset; sysctl -qw net.ipv6.conf.pods.disable_ipv6=0; ip address add"
                         + " fe80::1/64 dev pods nodad");
@@ -254,7 +283,9 @@ class IsolationTrafficTest {
         install(false);
         var losses = new Semaphore(0);
         try (var server = EchoServer.on(testNetwork.outside, "out", TestNetwork.TARGET_PORT);
-                var probe = testNetwork.node.call(() -> NftTableProbe.open("kaptan"))) {
+                var probe =
+                        testNetwork.node.call(
+                                () -> NftTableProbe.open(family.ipFamily(), "kaptan"))) {
             assertThat(probe.isDropped()).isTrue();
             probe.start(() -> true, losses::release);
 
@@ -270,7 +301,7 @@ class IsolationTrafficTest {
                     .isEqualTo("out " + TestNetwork.NODE);
             var host = new EchoClient(testNetwork.node, null);
             assertThat(host.request("tcp", "127.0.0.1", HOST_PORT)).startsWith("p1");
-            assertThat(host.request("udp", "127.0.0.2", HOST_PORT)).startsWith("p1");
+            assertThat(host.request("udp", otherAddress(), HOST_PORT)).startsWith("p1");
             assertThat(host.request("udp", "127.0.0.1", HOST_PORT)).isEqualTo(EchoClient.REJECTED);
             assertThat(
                             new EchoClient(testNetwork.p1, null)
@@ -289,7 +320,8 @@ class IsolationTrafficTest {
     void aPodsSegmentsFitTheRouteOut() throws Exception {
         install(false);
         testNetwork.serve(testNetwork.outside, "out", 8099);
-        testNetwork.outside.sh(
+        nft(
+                testNetwork.outside,
                 """
                 nft add table ip vpn
                 nft add chain ip vpn in '{ type filter hook input priority 0; }'
@@ -300,7 +332,9 @@ class IsolationTrafficTest {
             boolean connected =
                     testNetwork.pod.call(() -> {
                         try (var socket = new Socket()) {
-                            socket.connect(new InetSocketAddress("192.168.77.100", 8099), 10_000);
+                            socket.connect(
+                                    new InetSocketAddress(family.of("192.168.77.100"), 8099),
+                                    10_000);
                             return socket.isConnected();
                         }
                     });

@@ -28,10 +28,13 @@ public final class NamespaceHost implements AutoCloseable {
     private static final int CLONE_NEWNET = 0x40000000;
 
     private final String name;
+    private final TestFamily family;
     private final ExecutorService threads;
 
-    public NamespaceHost(String name, int threads) throws IOException, InterruptedException {
+    public NamespaceHost(String name, int threads, TestFamily family)
+            throws IOException, InterruptedException {
         this.name = name;
+        this.family = family;
         run("ip", "netns", "add", name);
         this.threads =
                 Executors.newFixedThreadPool(
@@ -44,7 +47,7 @@ public final class NamespaceHost implements AutoCloseable {
                                             enter(name);
                                             task.run();
                                         }));
-        sh("ip link set lo up");
+        sh("ip link set lo up; sysctl -qew net.ipv6.conf.default.accept_dad=0");
     }
 
     public static boolean canBeMade() throws InterruptedException {
@@ -54,6 +57,10 @@ public final class NamespaceHost implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    TestFamily family() {
+        return family;
     }
 
     public String name() {
@@ -69,9 +76,9 @@ public final class NamespaceHost implements AutoCloseable {
         }
     }
 
-    /** Runs shell commands, one per line, inside the namespace. */
+    /** Runs shell commands, one per line, inside the namespace, in its {@link TestFamily}. */
     public void sh(String script) throws IOException, InterruptedException {
-        run("nsenter", "--net=/run/netns/" + name, "sh", "-ec", script);
+        run("nsenter", "--net=/run/netns/" + name, "sh", "-ec", family.of(script));
     }
 
     /**

@@ -11,12 +11,16 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -41,6 +45,8 @@ import java.util.stream.IntStream;
  * them.
  */
 @RequiresNetworkNamespaces
+@ParameterizedClass
+@EnumSource(TestFamily.class)
 class PolicyTrafficTest {
 
     private static final ProxySettings SETTINGS =
@@ -60,12 +66,13 @@ class PolicyTrafficTest {
     private static final String C2 = "10.211.1.99";
     private static final String OUTSIDE = "192.168.77.100";
 
+    private static ProxySettings settings;
     private static TestNetwork testNetwork;
     private static Map<String, NamespaceHost> hosts;
 
     private final NftTableSyncer reconciler =
             new NftTableSyncer(
-                    new NftScriptWriter(SETTINGS),
+                    new NftScriptWriter(settings),
                     new DirectPrivilegedHostAccess(),
                     new NetlinkConntrack());
     private final Set<String> owners = new HashSet<>();
@@ -80,9 +87,12 @@ class PolicyTrafficTest {
                 List.of("0.0.0.0/0", "10.211.0.0/25", "10.211.0.11/28", "192.168.77.0/24"));
     }
 
-    @BeforeAll
-    static void setUp() throws Exception {
-        testNetwork = new TestNetwork();
+    @Parameter TestFamily family;
+
+    @BeforeParameterizedClassInvocation
+    static void setUp(TestFamily family) throws Exception {
+        testNetwork = new TestNetwork(family);
+        settings = family.of(SETTINGS);
         testNetwork.serve(testNetwork.node, "dns", 5353);
         testNetwork.serve(testNetwork.node, "proxy", 8000);
         hosts =
@@ -102,7 +112,7 @@ class PolicyTrafficTest {
                         + " done");
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void tearDown() throws Exception {
         testNetwork.close();
     }
@@ -113,12 +123,16 @@ class PolicyTrafficTest {
     }
 
     private void write() throws Exception {
-        var plan = new HashMap<>(cluster.plan());
+        var plan = new HashMap<>(cluster.plan(family));
         owners.stream()
                 .filter(owner -> !plan.containsKey(owner))
                 .forEach(owner -> reconciler.replace(owner, List.of()));
         owners.addAll(plan.keySet());
         plan.forEach(reconciler::replace);
+        // Neighbor discovery must pass the new rules too.
+        for (var host : List.of(testNetwork.node, testNetwork.pod, testNetwork.p1)) {
+            host.sh("ip neighbour flush all");
+        }
         testNetwork.node.call(() -> {
             reconciler.write();
             return null;
@@ -197,11 +211,7 @@ class PolicyTrafficTest {
     @Test
     void policiesApplyAfterDnatAndAPodAlwaysReachesItself() throws Exception {
         var scenario = new ServiceScenario(1, "1 ready endpoint, on this node");
-        reconciler.replace(
-                "default/s1",
-                ServiceRulePlanner.of(
-                        new ServicePortReader(SETTINGS, () -> "")
-                                .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
+        reconciler.replace("default/s1", scenario.claims(family, settings));
         write();
         var others =
                 List.of(
@@ -306,12 +316,14 @@ class PolicyTrafficTest {
 
     /** Makes the host's server on port 8000 the proxy of a Service with port 80. */
     private void serveProxy(List<String> addresses) {
-        var service = new ServiceScenario(1, "externalTrafficPolicy Local").service();
+        var service = family.of(new ServiceScenario(1, "externalTrafficPolicy Local").service());
         var proxy =
-                new HostProxyEndpoint(Map.of(80, 8000), addresses).advertisedAt(TestNetwork.NODE);
-        var reader = new ServicePortReader(SETTINGS, () -> "");
+                new HostProxyEndpoint(Map.of(80, 8000), addresses)
+                        .advertisedAt(family.of(TestNetwork.NODE))
+                        .in(settings.family());
+        var reader = new ServicePortReader(settings, () -> "");
         reader.setHostProxy(ObjectKey.of(service), proxy);
-        reconciler.replace("proxy", proxy.claims(TestNetwork.BRIDGE));
+        reconciler.replace("proxy", proxy.claims(settings.bridgeAddress()));
         reconciler.replace(
                 "default/s1", ServiceRulePlanner.of(reader.of(service, List.of(), _ -> {})));
     }
@@ -352,13 +364,37 @@ class PolicyTrafficTest {
                 .isEqualTo(EchoClient.TIME_OUT);
     }
 
+    /** One range that nft rejects would fail the rules of every tenant. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "::/128",
+                "::/1",
+                "::/80",
+                "::ffff:0:0/96",
+                "A::/16",
+                "1:2:3:4:5:6:7:8/127",
+                "add::/16",
+                "ffff::/16"
+            })
+    void anyIpv6BlockIsAcceptedAndAllowsOnlyItself(String cidr) throws Exception {
+        allowEgress(
+                "[{to: [{ipBlock: {cidr: '%1$s'}}]}, {to: [{ipBlock: {cidr: '%1$s'}}, {ipBlock: {cidr: %2$s/32}}]}]"
+                        .formatted(cidr, P1));
+        var client = new EchoClient(testNetwork.pod, null);
+        assertThat(client.request("tcp", P1, 8080)).startsWith("p1");
+        assertThat(client.withShortTimeout().request("tcp", P2, 8080))
+                .isEqualTo(EchoClient.TIME_OUT);
+    }
+
     @Test
     void anOpenConnectionOutlivesAPolicy() throws Exception {
         write();
         try (var socket =
                 testNetwork.pod.call(() -> {
                     var connection = new Socket();
-                    connection.connect(new InetSocketAddress(P1, TestNetwork.TARGET_PORT), 30_000);
+                    connection.connect(
+                            new InetSocketAddress(family.of(P1), TestNetwork.TARGET_PORT), 30_000);
                     return connection;
                 })) {
             var responses = new BufferedReader(new InputStreamReader(socket.getInputStream()));

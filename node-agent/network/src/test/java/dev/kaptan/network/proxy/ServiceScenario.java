@@ -37,6 +37,13 @@ record ServiceScenario(int number, String setUp) {
         return 30000 + number;
     }
 
+    /** Returns the rules of a proxy for this Service. */
+    List<NftElementClaim> claims(TestFamily family, ProxySettings settings) {
+        return ServiceRulePlanner.of(
+                new ServicePortReader(settings, () -> "")
+                        .of(family.of(service()), List.of(family.of(slice())), _ -> {}));
+    }
+
     Service service() {
         var builder =
                 new ServiceBuilder()

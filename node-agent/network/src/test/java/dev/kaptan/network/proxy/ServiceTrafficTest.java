@@ -7,7 +7,7 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,8 +23,8 @@ import java.util.concurrent.Executors;
 
 /** Real packets between network namespaces get the same results as recorded from kube-proxy. */
 @RequiresNetworkNamespaces
-@ParameterizedClass(name = "rewrites packets: {0}")
-@ValueSource(booleans = {true, false})
+@ParameterizedClass(name = "{0}, rewrites packets: {1}")
+@CsvSource({"IPV4, true", "IPV4, false", "IPV6, true"})
 class ServiceTrafficTest {
 
     private static final Set<String> SECTIONS =
@@ -47,22 +47,28 @@ class ServiceTrafficTest {
     private static TestNetwork testNetwork;
     private static final Map<String, ServiceScenario> SCENARIOS = new HashMap<>();
 
-    @Parameter boolean rewritesPackets;
+    @Parameter(0)
+    TestFamily family;
+
+    @Parameter(1)
+    boolean rewritesPackets;
 
     @BeforeParameterizedClassInvocation
-    static void setUp(boolean rewritesPackets) throws Exception {
-        testNetwork = new TestNetwork();
+    static void setUp(TestFamily family, boolean rewritesPackets) throws Exception {
+        testNetwork = new TestNetwork(family);
         var settings =
-                new ProxySettings(
-                        "kaptan",
-                        "10.211.0.0/16",
-                        "10.96.0.0/16",
-                        null,
-                        Set.of("node"),
-                        null,
-                        true,
-                        rewritesPackets);
-        var ports = new ServicePortReader(settings, () -> "");
+                family.of(
+                        new ProxySettings(
+                                "kaptan",
+                                "10.211.0.0/16",
+                                "10.96.0.0/16",
+                                null,
+                                Set.of("node"),
+                                null,
+                                true,
+                                rewritesPackets,
+                                false));
+
         var book = new DesiredNftRules();
         for (var row : RecordedTrafficRow.all()) {
             if (SECTIONS.contains(row.section())) {
@@ -72,9 +78,7 @@ class ServiceTrafficTest {
         }
         for (var scenario : SCENARIOS.values()) {
             book.replace(
-                    scenario.service().getMetadata().getName(),
-                    ServiceRulePlanner.of(
-                            ports.of(scenario.service(), List.of(scenario.slice()), _ -> {})));
+                    scenario.service().getMetadata().getName(), scenario.claims(family, settings));
         }
         var script = new NftScriptWriter(settings).replaceAll(book.fullTransaction(), List.of());
         testNetwork.node.sh(

@@ -3,12 +3,16 @@ package dev.kaptan.network.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.testing.Polling;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +21,8 @@ import java.util.stream.IntStream;
 
 /** Tests session affinity with real packets from thirty clients. */
 @RequiresNetworkNamespaces
+@ParameterizedClass
+@EnumSource(TestFamily.class)
 class SessionAffinityTrafficTest {
 
     private static final ProxySettings SETTINGS =
@@ -31,18 +37,22 @@ class SessionAffinityTrafficTest {
     private static final List<String> CLIENTS =
             IntStream.rangeClosed(110, 139).mapToObj(last -> "192.168.77." + last).toList();
 
+    private static ProxySettings settings;
     private static TestNetwork testNetwork;
     private NftTableSyncer reconciler;
 
-    @BeforeAll
-    static void setUp() throws Exception {
-        testNetwork = new TestNetwork();
+    @Parameter TestFamily family;
+
+    @BeforeParameterizedClassInvocation
+    static void setUp(TestFamily family) throws Exception {
+        testNetwork = new TestNetwork(family);
+        settings = family.of(SETTINGS);
         for (var client : CLIENTS) {
             testNetwork.outside.sh("ip address add " + client + "/24 dev lan");
         }
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void tearDown() throws Exception {
         testNetwork.close();
     }
@@ -56,18 +66,14 @@ class SessionAffinityTrafficTest {
     private void restart() {
         reconciler =
                 new NftTableSyncer(
-                        new NftScriptWriter(SETTINGS),
+                        new NftScriptWriter(settings),
                         new DirectPrivilegedHostAccess(),
                         new NetlinkConntrack());
     }
 
     private void serve(String setUp) throws Exception {
         var scenario = new ServiceScenario(1, setUp);
-        reconciler.replace(
-                "default/s1",
-                ServiceRulePlanner.of(
-                        new ServicePortReader(SETTINGS, () -> "")
-                                .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
+        reconciler.replace("default/s1", scenario.claims(family, settings));
         testNetwork.node.call(() -> {
             reconciler.write();
             return null;
@@ -95,7 +101,7 @@ class SessionAffinityTrafficTest {
     private static String affinityEntries() throws Exception {
         return testNetwork.node.call(() ->
                 new DirectPrivilegedHostAccess()
-                        .runNft(new NftScriptWriter(SETTINGS).listAffinityEntries()));
+                        .runNft(new NftScriptWriter(settings).listAffinityEntries()));
     }
 
     private static void awaitExpiry() throws Exception {
@@ -200,14 +206,21 @@ class SessionAffinityTrafficTest {
         var script = new StringBuilder();
         clients.forEach(i ->
                 script.append(
-                        "add element ip kaptan clients { 10.1.0.%d . tcp . 0x1 timeout 1h : %s }\n"
-                                .formatted(i, numbers.get(i))));
-        testNetwork.node.call(() -> new DirectPrivilegedHostAccess().runNft(script.toString()));
+                        "add element ip kaptan clients { %s . tcp . 0x1 timeout 1h : %s }\n"
+                                .formatted(clientKey(i), numbers.get(i))));
+        testNetwork.node.call(() ->
+                new DirectPrivilegedHostAccess()
+                        .runNft(NftSyntax.translate(settings.family(), script.toString())));
         var before = values();
         assertThat(before).hasSize(numbers.size());
         restart();
         serve(STICKY + TWO);
         assertThat(values()).isEqualTo(before);
+    }
+
+    private static String clientKey(int number) {
+        return settings.family()
+                .select(new Ipv4Address(number).toString(), Integer.toString(number));
     }
 
     private static List<String> values() throws Exception {
@@ -225,12 +238,11 @@ class SessionAffinityTrafficTest {
                         .mapToObj(i ->
                                 new NftElement(
                                         SessionAffinityChain.CLIENTS,
-                                        "10.%d.%d.%d . tcp . 0x1 timeout 1h"
-                                                .formatted(1 + (i >> 16), i >> 8 & 255, i & 255),
+                                        clientKey(i) + " . tcp . 0x1 timeout 1h",
                                         "0:5"))
                         .toList();
         var nothing = new NftTransaction(List.of(), List.of(), List.of(), List.of());
-        var script = new NftScriptWriter(SETTINGS).replaceAll(nothing, clients);
+        var script = new NftScriptWriter(settings).replaceAll(nothing, clients);
         testNetwork.node.call(() ->
                 assertThatThrownBy(() -> new DirectPrivilegedHostAccess().runNft(script))
                         .hasMessageContaining("Too many open files"));

@@ -20,16 +20,27 @@ final class TestNetwork implements AutoCloseable {
     private final String prefix = "kaptan" + ProcessHandle.current().pid();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    final NamespaceHost node = host("node", CLIENTS);
-    final NamespaceHost pod = host("c", CLIENTS);
-    final NamespaceHost p1 = host("p1", CLIENTS);
-    final NamespaceHost p2 = host("p2", 4);
-    final NamespaceHost otherNode = host("node2", 1);
-    final NamespaceHost remote = host("r1", 4);
-    final NamespaceHost remotePod = host("c2", CLIENTS);
-    final NamespaceHost outside = host("out", CLIENTS);
+    final TestFamily family;
+    final NamespaceHost node;
+    final NamespaceHost pod;
+    final NamespaceHost p1;
+    final NamespaceHost p2;
+    final NamespaceHost otherNode;
+    final NamespaceHost remote;
+    final NamespaceHost remotePod;
+    final NamespaceHost outside;
 
-    TestNetwork() throws Exception {
+    TestNetwork(TestFamily family) throws Exception {
+        this.family = family;
+        node = host("node", CLIENTS);
+        pod = host("c", CLIENTS);
+        p1 = host("p1", CLIENTS);
+        p2 = host("p2", 4);
+        otherNode = host("node2", 1);
+        remote = host("r1", 4);
+        remotePod = host("c2", CLIENTS);
+        outside = host("out", CLIENTS);
+
         lan();
         pods(node, "10.211.0");
         join(node, pod, "10.211.0", 99);
@@ -45,7 +56,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     private NamespaceHost host(String name, int threads) throws IOException, InterruptedException {
-        var host = new NamespaceHost(prefix + name, threads);
+        var host = new NamespaceHost(prefix + name, threads, family);
         open.push(host);
         return host;
     }

@@ -3,6 +3,8 @@ package dev.kaptan.network.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.IpFamily;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,8 +107,9 @@ class PodRoutePlanTest {
 
     @Test
     void deviceNamesFitTheKernelLimit() {
-        assertThat(VxlanTunnel.device("kaptan_01234567")).isEqualTo("kaptan_01234567");
-        assertThat(VxlanTunnel.device("a_table_with_a_long_name")).hasSize(15);
+        assertThat(VxlanTunnel.device("kaptan_01234567", IpFamily.IPV4))
+                .isEqualTo("kaptan_01234567");
+        assertThat(VxlanTunnel.device("a_table_with_a_long_name", IpFamily.IPV4)).hasSize(15);
     }
 
     @Test

@@ -2,30 +2,38 @@ package dev.kaptan.network.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
 import dev.kaptan.network.proxy.EchoClient;
 import dev.kaptan.network.proxy.EchoServer;
 import dev.kaptan.network.proxy.NamespaceHost;
+import dev.kaptan.network.proxy.NftSyntax;
 import dev.kaptan.network.proxy.RequiresNetworkNamespaces;
+import dev.kaptan.network.proxy.TestFamily;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 
 /** Sends real packets between Pods on two hosts that are separated by a router. */
 @RequiresNetworkNamespaces
+@ParameterizedClass(name = "{0} in {1}")
+@CsvSource({"IPV4, IPV4", "IPV6, IPV4", "IPV6, IPV6"})
 class TunnelTrafficTest {
 
     private static final String PODS = "10.211.0.0/16";
@@ -34,6 +42,13 @@ class TunnelTrafficTest {
 
     private final String prefix = "kaptan" + ProcessHandle.current().pid();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    @Parameter(0)
+    TestFamily pods;
+
+    @Parameter(1)
+    TestFamily underlay;
+
     private NamespaceHost router;
     private PodHost first;
     private PodHost second;
@@ -45,13 +60,13 @@ class TunnelTrafficTest {
         final String range;
         String address;
         HostRouteProgrammer links =
-                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, PODS);
+                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, pods.of(PODS));
 
         PodHost(String name, int number, String network) throws Exception {
-            host = host(name);
-            pod = host(name + "p");
-            range = "10.211.%d.0/24".formatted(number);
-            address = network + ".1";
+            host = host(name, underlay);
+            pod = host(name + "p", pods);
+            range = pods.of("10.211.%d.0/24".formatted(number));
+            address = underlay.of(network + ".1");
             router.sh(
                     """
                     ip link add %1$s type veth peer name lan netns %2$s
@@ -65,57 +80,82 @@ class TunnelTrafficTest {
                     ip address add %1$s.1/24 dev lan
                     ip link set lan up
                     ip route add default via %1$s.254
-                    ip link add pods type bridge
-                    ip address add 10.211.0.1/16 dev pods
-                    ip link set pods up
-                    sysctl -qw net.ipv4.conf.pods.proxy_arp=1 net.ipv4.neigh.pods.proxy_delay=1
-                    ip link add pod type veth peer name eth0 netns %2$s
-                    ip link set pod master pods up
-                    nft add table ip engine
-                    nft 'add chain ip engine out { type nat hook postrouting priority srcnat; }'
-                    nft add rule ip engine out ip saddr 10.211.0.0/16 oifname != pods masquerade
                     """
-                            .formatted(network, pod.name()));
+                            .formatted(network));
+            host.sh(
+                    pods.of(
+                            """
+                            sysctl -qw net.ipv4.ip_forward=1
+                            ip link add pods type bridge
+                            ip address add 10.211.0.1/16 dev pods
+                            ip link set pods up
+                            sysctl -qw net.ipv4.conf.pods.proxy_arp=1 net.ipv4.neigh.pods.proxy_delay=1
+                            ip link add pod type veth peer name eth0 netns %s
+                            ip link set pod master pods up
+                            """
+                                    .formatted(pod.name())));
+            host.sh(
+                    pods.of(
+                            NftSyntax.translate(
+                                    pods.ipFamily(),
+                                    """
+                                    nft add table ip engine
+                                    nft 'add chain ip engine out { type nat hook postrouting priority srcnat; }'
+                                    nft add rule ip engine out ip saddr 10.211.0.0/16 oifname != pods masquerade
+                                    """)));
+            // IPv6 has no proxy ARP, so only the gateway is on a Pod's link.
             pod.sh(
                     """
-                    ip address add 10.211.%d.11/16 dev eth0
+                    ip address add 10.211.%d.11/%d dev eth0
                     ip link set eth0 up
-                    ip route add default via 10.211.0.1
+                    ip route add default via 10.211.0.1 dev eth0 onlink
                     """
-                            .formatted(number));
+                            .formatted(number, pods.ipFamily().select(16, 32)));
             open.push(EchoServer.on(pod, name, PORT));
         }
 
         String podAddress() {
-            return range.replace(".0/24", ".11");
+            return IpPrefix.parse(range).at(11).toString();
         }
 
         Map<String, String> apply(PodNetworkMode mode, PodHost other) throws Exception {
             return host.call(() -> {
-                var network = LocalSubnet.of(address);
+                // The JDK lists only the IPv6 addresses of the process's own namespace.
+                var network =
+                        underlay == TestFamily.IPV4
+                                ? LocalSubnet.of(address)
+                                : new LocalSubnet(address + "/64", 1500);
                 return links.apply(
                         PodRoutePlan.plan(
                                 new RemotePodCidrs(Map.of(other.range, other.address)),
                                 mode,
                                 network,
-                                VxlanTunnel.of(TABLE, PODS, address, range, network.mtu())));
+                                VxlanTunnel.of(
+                                        TABLE, pods.of(PODS), address, range, network.mtu())));
             });
         }
 
         boolean hasTunnel() throws Exception {
-            return host.call(() -> NetworkInterface.getByName(TABLE) != null);
+            return host.call(() ->
+                    new DirectPrivilegedHostAccess()
+                            .run(
+                                    List.of(
+                                            "ip",
+                                            "link",
+                                            "show",
+                                            VxlanTunnel.device(TABLE, pods.ipFamily()))));
         }
     }
 
-    private NamespaceHost host(String name) throws Exception {
-        var host = new NamespaceHost(prefix + name, 4);
+    private NamespaceHost host(String name, TestFamily family) throws Exception {
+        var host = new NamespaceHost(prefix + name, 4, family);
         open.push(host);
         return host;
     }
 
     @BeforeEach
     void start() throws Exception {
-        router = host("router");
+        router = host("router", underlay);
         router.sh("sysctl -qw net.ipv4.ip_forward=1");
         first = new PodHost("one", 0, "192.0.2");
         second = new PodHost("two", 1, "198.51.100");
@@ -177,6 +217,11 @@ class TunnelTrafficTest {
 
     @Test
     void aModeChangeAppliesInTheNextSync() throws Exception {
+        if (pods != underlay) {
+            connectHosts(PodNetworkMode.ROUTES);
+            assertThat(first.hasTunnel()).as("no direct route is possible").isTrue();
+            return;
+        }
         assertThat(first.apply(PodNetworkMode.ROUTES, second)).containsKey(second.address);
         assertThat(first.hasTunnel()).isFalse();
         for (int i = 0; i < 2; i++) {
@@ -196,7 +241,7 @@ class TunnelTrafficTest {
                 ip address add 198.51.100.9/24 dev lan
                 ip route replace default via 198.51.100.254
                 """);
-        second.address = "198.51.100.9";
+        second.address = underlay.of("198.51.100.9");
         connectHosts(PodNetworkMode.AUTO);
         assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
         assertThat(request(second.host, first)).isEqualTo("one 10.211.1.255");
@@ -205,21 +250,29 @@ class TunnelTrafficTest {
     @Test
     void aRestartedAgentRemovesRoutesToDeletedHosts() throws Exception {
         connectHosts(PodNetworkMode.AUTO);
-        first.links = new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, PODS);
+        first.links =
+                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, pods.of(PODS));
         connectHosts(PodNetworkMode.AUTO);
         assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
 
-        first.links = new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, PODS);
+        first.links =
+                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, pods.of(PODS));
         first.host.call(() -> first.links.apply(PodRoutePlan.NONE));
         assertThat(first.hasTunnel()).isFalse();
-        assertThat(first.host.call(() -> ExistingPodRouteReader.within(PODS))).isEmpty();
+        assertThat(first.host.call(() -> ExistingPodRouteReader.within(pods.of(PODS)))).isEmpty();
     }
 
     /** Access to the VXLAN port does not make a sender a cluster member. */
     @Test
     void aNonMemberCannotReachPodsThroughTheTunnel() throws Exception {
         connectHosts(PodNetworkMode.AUTO);
-        var pretended = VxlanTunnel.of("stranger", PODS, "198.51.100.254", "10.211.7.0/24", 1500);
+        var pretended =
+                VxlanTunnel.of(
+                        "stranger",
+                        pods.of(PODS),
+                        underlay.of("198.51.100.254"),
+                        pods.of("10.211.7.0/24"),
+                        1500);
         router.call(() -> {
             var host = new DirectPrivilegedHostAccess();
             assertThat(host.run(pretended.create())).isTrue();
@@ -236,7 +289,11 @@ class TunnelTrafficTest {
                                 second.range, String.join(" ", pretended.nextHop(second.address))));
         try (var socket = second.pod.call(() -> new DatagramSocket(PORT + 2))) {
             assertThat(arrives(socket)).isFalse();
-            second.host.sh("nft flush chain ip " + TABLE + "_machines input");
+            second.host.sh(
+                    "nft flush chain %s %s input"
+                            .formatted(
+                                    underlay.ipFamily().select("ip", "ip6"),
+                                    InterHostNftTable.forCluster(TABLE, pods.of(PODS)).name()));
             boolean arrived = false;
             for (int i = 0; i < 30 && !arrived; i++) {
                 arrived = arrives(socket);

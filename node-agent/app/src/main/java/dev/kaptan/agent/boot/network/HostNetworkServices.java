@@ -11,6 +11,10 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.network.dns.NodeDnsServer;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.gateway.GatewayProxy;
@@ -18,6 +22,7 @@ import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
+import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.network.proxy.NetlinkConntrack;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.NftTableProbe;
@@ -40,6 +45,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -52,23 +58,17 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
 
     private static final Logger LOG = LoggerFactory.getLogger(HostNetworkServices.class);
 
-    private final ServiceProxy proxy;
-    private final @Nullable NetworkPolicyRuleSource policies;
-    private final NetworkRulesGate enforcement;
+    /** The rules of each IP family. */
+    private final List<NetworkRulesGate> families;
+
     private final String dnsAddress;
 
     /** The components to close, in shutdown order. */
     private final List<AutoCloseable> closeables;
 
     private HostNetworkServices(
-            ServiceProxy proxy,
-            @Nullable NetworkPolicyRuleSource policies,
-            NetworkRulesGate enforcement,
-            String dnsAddress,
-            List<AutoCloseable> closeables) {
-        this.proxy = proxy;
-        this.policies = policies;
-        this.enforcement = enforcement;
+            List<NetworkRulesGate> families, String dnsAddress, List<AutoCloseable> closeables) {
+        this.families = families;
         this.dnsAddress = dnsAddress;
         this.closeables = closeables;
     }
@@ -94,16 +94,6 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         view == null ? null : view::informers,
                         dnsSettings(agent),
                         events::warning);
-        var nodes = properties.nodes().isEmpty() ? Set.of(agent.nodeName()) : properties.nodes();
-        var settings =
-                new ProxySettings(
-                        properties.table(),
-                        agent.clusterCidr(),
-                        properties.serviceCidr(),
-                        properties.loadBalancerCidr(),
-                        nodes,
-                        new HostDns(properties.dnsAddress(), dns.port()),
-                        properties.allowExternalTraffic() || properties.multiHost());
         dns.listenOnBridge();
         var engine =
                 HostNetworkRulesCleaner.isRoot() && !properties.inContainer()
@@ -117,62 +107,68 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         var node =
                 informers.of(WatchedResource.of(Node.class, "metadata.name=" + agent.nodeName()));
 
-        var policies =
-                view == null
-                        ? null
-                        : new NetworkPolicyRuleSource(
-                                informers, view::informers, settings, events::warning, clock);
-        if (policies == null) {
+        if (view == null) {
             LOG.info(
                     "NetworkPolicies are not enforced:"
                             + " kaptan.agent.service-proxy.kubeconfig is not set");
         }
-        var proxy =
-                ServiceProxy.on(
-                        host,
-                        engine == null ? new NetlinkConntrack() : new ScriptConntrack(engine),
-                        settings,
-                        informers,
-                        controllers,
-                        policies == null ? NftRuleSource.NONE : policies,
-                        () -> zone(node),
-                        new WarningEventReporter(events::warning, clock));
-        if (properties.multiHost()) {
-            proxy.advertise(agent.address());
+        var families = new ArrayList<NetworkRulesGate>();
+        var syncers = new ArrayList<AutoCloseable>();
+        for (var settings : proxySettings(properties, agent, dns.port())) {
+            var policies =
+                    view == null
+                            ? null
+                            : new NetworkPolicyRuleSource(
+                                    informers, view::informers, settings, events::warning, clock);
+            var proxy =
+                    ServiceProxy.on(
+                            host,
+                            engine == null ? new NetlinkConntrack() : new ScriptConntrack(engine),
+                            settings,
+                            informers,
+                            controllers,
+                            policies == null ? NftRuleSource.NONE : policies,
+                            () -> zone(node),
+                            new WarningEventReporter(events::warning, clock));
+            if (properties.multiHost()) {
+                proxy.advertise(agent.address());
+            }
+            proxy.start();
+            var routes =
+                    view == null || !properties.multiHost()
+                            ? null
+                            : new PodRouteController(
+                                    host,
+                                    properties.table(),
+                                    settings.podNetwork(),
+                                    settings.nodes(),
+                                    view.informers(),
+                                    controllers,
+                                    events);
+            if (routes != null) {
+                routes.start();
+            }
+            Stream.of(startProbe(settings, proxy, routes), proxy, routes)
+                    .filter(Objects::nonNull)
+                    .forEach(syncers::add);
+            families.add(
+                    new NetworkRulesGate(
+                            proxy,
+                            policies,
+                            policies == null ? null : informers.of(NetworkPolicy.class),
+                            agent.toolsDir()));
         }
-        proxy.start();
-        var routes =
-                view == null || !properties.multiHost()
-                        ? null
-                        : new PodRouteController(
-                                host,
-                                properties.table(),
-                                agent.clusterCidr(),
-                                nodes,
-                                view.informers(),
-                                controllers,
-                                events);
-        if (routes != null) {
-            routes.start();
-        }
-        var probe = NftTableProbe.open(properties.table());
-        probe.alsoRun(proxy::checkRoutes);
-        probe.start(
-                proxy::hasWritten,
-                () -> {
-                    proxy.restore();
-                    if (routes != null) {
-                        routes.restore();
-                    }
-                });
+        var registry =
+                HostProxyRegistry.of(families.stream().map(NetworkRulesGate::proxy).toList());
         NetworkPolicyCheck policyCheck =
-                policies == null ? (server, port) -> true : policies::allows;
+                (server, port) ->
+                        families.stream().allMatch(each -> each.allowsProxy(server, port));
         var secrets =
                 view == null || !properties.readsSecrets()
                         ? null
                         : new TlsSecretCache(view::informers);
         var ingresses =
-                new IngressProxy(informers, secrets, controllers, events, proxy, policyCheck);
+                new IngressProxy(informers, secrets, controllers, events, registry, policyCheck);
         ingresses.start();
         var gateways =
                 view == null
@@ -183,7 +179,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                                 secrets,
                                 controllers,
                                 events,
-                                proxy,
+                                registry,
                                 policyCheck);
         if (gateways != null) {
             gateways.start();
@@ -193,21 +189,70 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         ? () -> removeRules(engine, properties, agent)
                         : null;
         // The service proxy closes first, so that the rules of the HTTP proxies stay (ADR 74).
-        var closeables =
-                Stream.of(probe, proxy, gateways, ingresses, routes, view, dns, rules, engine)
-                        .filter(Objects::nonNull);
-        var enforcement =
-                new NetworkRulesGate(
-                        proxy,
-                        policies,
-                        policies == null ? null : informers.of(NetworkPolicy.class),
-                        agent.toolsDir());
+        var others =
+                Stream.of(gateways, ingresses, view, dns, rules, engine).filter(Objects::nonNull);
         return new HostNetworkServices(
-                proxy,
-                policies,
-                enforcement,
+                List.copyOf(families),
                 properties.dnsAddress(),
-                List.copyOf(closeables.toList()));
+                Stream.concat(syncers.stream(), others).toList());
+    }
+
+    private static List<ProxySettings> proxySettings(
+            ServiceProxyProperties properties, AgentProperties agent, int dnsPort) {
+        var podNetworks = IpPrefix.parseOnePerFamily(agent.clusterCidr());
+        var all = new ArrayList<ProxySettings>();
+        for (var pods : podNetworks) {
+            var services = rangeOf(pods.family(), properties.serviceCidr());
+            if (services == null) {
+                throw new IllegalArgumentException(
+                        "kaptan.agent.service-proxy.service-cidr needs an %s range, because the Pods have one"
+                                .formatted(pods.family()));
+            }
+            all.add(
+                    new ProxySettings(
+                            properties.table(),
+                            pods.toString(),
+                            services,
+                            rangeOf(pods.family(), properties.loadBalancerCidr()),
+                            properties.nodes().isEmpty()
+                                    ? Set.of(agent.nodeName())
+                                    : properties.nodes(),
+                            all.isEmpty()
+                                    ? new HostDns(
+                                            IpAddress.canonical(properties.dnsAddress()), dnsPort)
+                                    : null,
+                            properties.allowExternalTraffic() || properties.multiHost(),
+                            UserNamespace.isInitial(),
+                            podNetworks.size() > 1));
+        }
+        return all;
+    }
+
+    private static @Nullable String rangeOf(IpFamily family, @Nullable String ranges) {
+        return ranges(ranges).filter(each -> IpFamily.of(each) == family).findFirst().orElse(null);
+    }
+
+    private static Stream<String> ranges(@Nullable String onePerFamily) {
+        return onePerFamily == null
+                ? Stream.of()
+                : IpPrefix.parseOnePerFamily(onePerFamily).stream().map(IpPrefix::toString);
+    }
+
+    /** Restores the rules and routes whenever another program has removed them. */
+    private static NftTableProbe startProbe(
+            ProxySettings settings, ServiceProxy proxy, @Nullable PodRouteController routes)
+            throws IOException {
+        var probe = NftTableProbe.open(settings.family(), settings.table());
+        probe.alsoRun(proxy::checkRoutes);
+        probe.start(
+                proxy::hasWritten,
+                () -> {
+                    proxy.restore();
+                    if (routes != null) {
+                        routes.restore();
+                    }
+                });
+        return probe;
     }
 
     /**
@@ -219,12 +264,12 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             AgentProperties agent)
             throws InterruptedException {
         var networks =
-                Stream.of(properties.serviceCidr(), properties.loadBalancerCidr())
-                        .filter(Objects::nonNull)
+                Stream.concat(
+                                ranges(properties.serviceCidr()),
+                                ranges(properties.loadBalancerCidr()))
                         .toList();
         try {
-            HostNetworkRulesCleaner.remove(
-                    host, properties.table(), agent.clusterCidr().toString(), networks);
+            HostNetworkRulesCleaner.remove(host, properties.table(), agent.clusterCidr(), networks);
         } catch (IOException e) {
             LOG.warn("Service rules may remain on this host: {}", e.getMessage());
         }
@@ -233,7 +278,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     private static NodeDnsServer.Settings dnsSettings(AgentProperties agent) {
         return new NodeDnsServer.Settings(
                 agent.clusterDomain(),
-                ProxySettings.bridgeAddress(agent.clusterCidr()),
+                ProxySettings.bridgeAddress(ranges(agent.clusterCidr()).toList().getFirst()),
                 Path.of("/etc/resolv.conf"),
                 agent.dataDir().resolve("dns-port"));
     }
@@ -248,7 +293,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     }
 
     public void setHostPorts(String podUid, List<PodHostPort> ports) {
-        proxy.hostPorts(podUid, ports);
+        families.forEach(each -> each.proxy().hostPorts(podUid, ports));
     }
 
     /**
@@ -256,26 +301,31 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
      * then use the host's DNS servers.
      */
     public List<String> dnsServers() {
-        return proxy.awaitWorking() ? List.of(dnsAddress) : List.of();
+        return families.getFirst().proxy().awaitWorking() ? List.of(dnsAddress) : List.of();
     }
 
     /** Returns why Services and NetworkPolicies do not work on this host, or null if they do. */
     public @Nullable String rulesFailure() {
-        return enforcement.failure();
+        return families.stream()
+                .map(NetworkRulesGate::failure)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
-    /**
-     * Waits until the NetworkPolicy rules of other Pods allow traffic from the starting Pod. A Pod
-     * that is itself isolated by a policy waits in {@link #enforcePolicies} instead.
-     */
+    /** Returns null for a family that the cluster lacks, whose packets the bridge drops. */
+    private @Nullable NetworkRulesGate rulesFor(String address) {
+        return families.stream()
+                .filter(each -> each.proxy().family() == IpFamily.of(address))
+                .findFirst()
+                .orElse(null);
+    }
+
     @Override
     public void admit(Pod pod, String address) {
         try {
-            proxy.prepareBridge();
-            if (policies != null
-                    && policies.onPodStarting(pod, address)
-                    && !enforcement.isolates(pod)
-                    && !proxy.awaitSync()) {
+            var rules = rulesFor(address);
+            if (rules != null && !rules.admit(pod, address)) {
                 LOG.warn(
                         "pod {} starts before the NetworkPolicies of its peers allow it",
                         pod.getMetadata().getName());
@@ -288,7 +338,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     @Override
     public @Nullable String enforcePolicies(Pod pod, String address) {
         try {
-            return enforcement.enforce(pod, address);
+            var rules = rulesFor(address);
+            return rules == null ? null : rules.enforce(pod, address);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "the agent is stopping";

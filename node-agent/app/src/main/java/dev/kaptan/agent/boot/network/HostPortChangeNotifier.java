@@ -2,8 +2,11 @@ package dev.kaptan.agent.boot.network;
 
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.meta.PodIps;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.proxy.PodHostPort;
 
+import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Reports changes to the host ports of a node's Pods. Only Pods that have an IP address and have
@@ -56,17 +60,27 @@ public record HostPortChangeNotifier(
                 || Boolean.TRUE.equals(pod.getSpec().getHostNetwork())) {
             return List.of();
         }
+        return PodIps.of(pod).stream().flatMap(address -> ports(pod, address)).toList();
+    }
+
+    private Stream<PodHostPort> ports(Pod pod, String podAddress) {
+        var shared =
+                Stream.concat(
+                                Stream.of(nodeAddress),
+                                pod.getStatus().getHostIPs().stream().map(HostIP::getIp))
+                        .filter(each -> IpFamily.of(each) == IpFamily.of(podAddress))
+                        .findFirst()
+                        .orElse(null);
         return SandboxSpecFactory.ports(pod, hostAddress).stream()
                 .map(port ->
                         new PodHostPort(
                                 port.protocol().name().toLowerCase(Locale.ROOT),
                                 port.hostIp(),
                                 port.hostPort(),
-                                status.getPodIP(),
+                                podAddress,
                                 port.containerPort(),
                                 hostAddress != null && hostAddress.equals(port.hostIp())
-                                        ? nodeAddress
-                                        : null))
-                .toList();
+                                        ? shared
+                                        : null));
     }
 }

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Reports whether the host's nftables rules are installed, and delays Pods that depend on them.
+ * Reports whether the host's nftables rules of one IP family are installed, and delays Pods that
+ * depend on them.
  *
  * @param policies the source of NetworkPolicy rules; null if this host does not enforce
  *     NetworkPolicies
@@ -74,6 +75,25 @@ record NetworkRulesGate(
         } catch (IllegalArgumentException invalid) {
             return true; // such a policy isolates its whole namespace
         }
+    }
+
+    /**
+     * Waits until the NetworkPolicy rules of other Pods allow traffic from a starting Pod. A Pod
+     * that is itself isolated waits in {@link #enforce} instead.
+     *
+     * @return false if the rules were not written in time
+     */
+    boolean admit(Pod pod, String address) throws InterruptedException {
+        proxy.prepareBridge();
+        return policies == null
+                || !policies.onPodStarting(pod, address)
+                || isolates(pod)
+                || proxy.awaitSync();
+    }
+
+    /** Returns whether NetworkPolicies let the host's HTTP proxy connect to an address. */
+    boolean allowsProxy(String server, int port) {
+        return policies == null || policies.allows(server, port);
     }
 
     /**
