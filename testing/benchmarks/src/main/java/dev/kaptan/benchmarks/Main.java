@@ -6,6 +6,7 @@ import dev.kaptan.benchmarks.kubernetes.IdleWatchBenchmark;
 import dev.kaptan.benchmarks.kubernetes.PodStartupBenchmark;
 import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
+import dev.kaptan.benchmarks.network.ServiceProxyBenchmark;
 import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
@@ -59,6 +60,7 @@ import picocli.CommandLine.ScopeType;
             ExplorationBenchmark.class,
             InProcessRequestBenchmark.class,
             ServiceDnsBenchmark.class,
+            ServiceProxyBenchmark.class,
             IngressProxyBenchmark.class
         })
 public final class Main {

@@ -14,16 +14,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A minimal API server with the lists and watches that a DNS server needs. */
+/** A minimal API server with the lists and watches that DNS servers and service proxies need. */
 final class FakeServiceApiServer implements AutoCloseable {
 
     private static final String SLICES = "/apis/discovery.k8s.io/v1/endpointslices";
 
+    private static final String NODE =
+            """
+            {"metadata":{"name":"%s"},"status":{"addresses":[{"type":"InternalIP","address":"192.0.2.1"}]}}
+            """
+                    .formatted(SampleServices.NODE);
+
     private final HttpServer server;
+    private final List<OutputStream> sliceWatches = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -40,6 +49,12 @@ final class FakeServiceApiServer implements AutoCloseable {
 
         api.serve("/api/v1/services", "v1", "Service", services.services());
         api.serve(SLICES, "discovery.k8s.io/v1", "EndpointSlice", services.slices());
+        api.serve("/api/v1/nodes", "v1", "Node", SampleServices.list(NODE));
+        api.serve(
+                "/apis/networking.k8s.io/v1/servicecidrs",
+                "networking.k8s.io/v1",
+                "ServiceCIDR",
+                SampleServices.list(""));
         api.serve("/api/v1/namespaces", "v1", "Namespace", services.namespaces());
         api.serve(
                 "/api/v1/namespaces/kube-system/configmaps",
@@ -61,6 +76,13 @@ final class FakeServiceApiServer implements AutoCloseable {
 
     String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Sends a changed EndpointSlice to its watchers. */
+    void update(String slice) throws IOException {
+        for (var watch : sliceWatches) {
+            send(watch, "MODIFIED", slice);
+        }
     }
 
     private void serve(String path, String apiVersion, String kind, String list) {
@@ -95,6 +117,9 @@ final class FakeServiceApiServer implements AutoCloseable {
         exchange.sendResponseHeaders(200, 0);
         var body = exchange.getResponseBody();
         send(body, "BOOKMARK", bookmark);
+        if (exchange.getRequestURI().getPath().equals(SLICES)) {
+            sliceWatches.add(body);
+        }
 
         try {
             closed.await();

@@ -1,5 +1,10 @@
 package dev.kaptan.benchmarks.network;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
+
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -8,8 +13,9 @@ import java.util.stream.IntStream;
  * reserved for benchmarks (RFC 2544).
  *
  * @param count the number of Services, at most 10,000
+ * @param families the IP families of each
  */
-record SampleServices(int count) {
+record SampleServices(int count, List<IpFamily> families) {
 
     static final String POD_NETWORK = "198.18.0.0/16";
     static final int PORT = 80;
@@ -33,6 +39,11 @@ record SampleServices(int count) {
         return address("10.96", number);
     }
 
+    /** Returns the counterpart of an IPv4 address in a family. */
+    static String in(IpFamily family, String address) {
+        return family.select(address, IpAddress.canonical("fd00::" + address));
+    }
+
     static String endpoint(int number, int index) {
         return address("198.18", number * ENDPOINTS + index);
     }
@@ -51,15 +62,22 @@ record SampleServices(int count) {
 
     String services() {
         return list(
-                IntStream.range(0, count)
-                        .mapToObj(SampleServices::service)
-                        .collect(Collectors.joining(",")));
+                IntStream.range(0, count).mapToObj(this::service).collect(Collectors.joining(",")));
     }
 
     String slices() {
         return list(
                 IntStream.range(0, count)
-                        .mapToObj(number -> slice(number))
+                        .boxed()
+                        .flatMap(number ->
+                                families.stream()
+                                        .map(family ->
+                                                slice(
+                                                        number,
+                                                        family,
+                                                        1,
+                                                        endpoint(number, 0),
+                                                        endpoint(number, 1))))
                         .collect(Collectors.joining(",")));
     }
 
@@ -75,29 +93,44 @@ record SampleServices(int count) {
         return "{\"metadata\":{\"resourceVersion\":\"1\"},\"items\":[" + items + "]}";
     }
 
-    private static String service(int number) {
+    private String service(int number) {
         return """
         {"metadata":{"namespace":"%1$s","name":"web-%2$d","uid":"s%2$d","resourceVersion":"1",
         "creationTimestamp":"2026-01-01T00:00:00Z"},"spec":{"type":"ClusterIP","clusterIP":"%3$s",
-        "clusterIPs":["%3$s"],"ports":[{"name":"http","protocol":"TCP","port":%4$d,
+        "clusterIPs":[%6$s],"ipFamilies":[%7$s],
+        "ports":[{"name":"http","protocol":"TCP","port":%4$d,
         "targetPort":%5$d}]}}\
         """
-                .formatted(namespace(number), number, address(number), PORT, TARGET_PORT);
+                .formatted(
+                        namespace(number),
+                        number,
+                        address(number),
+                        PORT,
+                        TARGET_PORT,
+                        quoted(family -> in(family, address(number))),
+                        quoted(IpFamily::toString));
+    }
+
+    private String quoted(Function<IpFamily, String> value) {
+        return families.stream().map(value).collect(Collectors.joining("\",\"", "\"", "\""));
     }
 
     /** Returns a Service's EndpointSlice as one line of JSON. */
-    private static String slice(int number) {
+    static String slice(int number, IpFamily family, int version, String local, String remote) {
         return """
-        {"metadata":{"namespace":"%1$s","name":"web-%2$d-x","uid":"e%2$d","resourceVersion":"1",\
-        "labels":{"kubernetes.io/service-name":"web-%2$d"}},"addressType":"IPv4",\
+        {"apiVersion":"discovery.k8s.io/v1","kind":"EndpointSlice","metadata":{"namespace":"%1$s",\
+        "name":"web-%2$d-%6$s","uid":"e%2$d%6$s","resourceVersion":"%7$d",\
+        "labels":{"kubernetes.io/service-name":"web-%2$d"}},"addressType":"%6$s",\
         "ports":[{"name":"http","protocol":"TCP","port":%3$d}],"endpoints":[%4$s,%5$s]}\
         """
                 .formatted(
                         namespace(number),
                         number,
                         TARGET_PORT,
-                        ready(endpoint(number, 0), NODE),
-                        ready(endpoint(number, 1), "node-2"));
+                        ready(in(family, local), NODE),
+                        ready(in(family, remote), "node-2"),
+                        family,
+                        version);
     }
 
     private static String ready(String address, String node) {

@@ -3,6 +3,7 @@ package dev.kaptan.benchmarks.network;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
+import dev.kaptan.helpers.net.IpFamily;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +51,7 @@ public final class ServiceDnsBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws Exception {
-        var services = new SampleServices(serviceCount);
+        var services = new SampleServices(serviceCount, List.of(IpFamily.IPV4));
         var time = Duration.ofSeconds(seconds);
         var corefile = Files.createTempFile("Corefile", "");
         var own = new ArrayList<RoundResult>();
