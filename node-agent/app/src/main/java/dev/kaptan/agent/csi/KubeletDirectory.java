@@ -1,5 +1,6 @@
 package dev.kaptan.agent.csi;
 
+import dev.kaptan.agent.hostpath.HostPathRedirects;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.service.Sha256;
 
@@ -12,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -59,10 +61,7 @@ public final class KubeletDirectory {
      * Maps a path under {@code /var/lib/kubelet} to this directory. Returns other paths unchanged.
      */
     public Path toHostPath(Path named) {
-        var path = named.normalize();
-        return path.startsWith(STANDARD_PATH)
-                ? root.resolve(STANDARD_PATH.relativize(path))
-                : named;
+        return new HostPathRedirects(Map.of(STANDARD_PATH, root)).toHostPath(named);
     }
 
     /** Returns whether the host path is inside this directory. */

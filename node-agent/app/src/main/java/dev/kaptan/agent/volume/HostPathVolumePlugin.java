@@ -1,6 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.csi.KubeletDirectory;
+import dev.kaptan.agent.hostpath.HostPathRedirects;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;

@@ -21,7 +21,8 @@ public record NodeLogDirectory(Path pods, Path containers) {
         return new NodeLogDirectory(dataDir.resolve("logs"), dataDir.resolve("container-logs"));
     }
 
-    Map<Path, Path> byStandardPath() {
+    /** Returns both directories by the paths under which Pods mount them. */
+    public Map<Path, Path> byStandardPath() {
         return Map.of(Path.of("/var/log", PODS), pods, Path.of("/var/log/containers"), containers);
     }
 

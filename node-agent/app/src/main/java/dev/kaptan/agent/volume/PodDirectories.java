@@ -1,5 +1,7 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.hostpath.HostPathRedirects;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

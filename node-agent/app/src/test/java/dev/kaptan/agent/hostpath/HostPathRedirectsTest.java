@@ -1,7 +1,8 @@
-package dev.kaptan.agent.volume;
+package dev.kaptan.agent.hostpath;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.volume.NodeLogDirectory;
 import dev.kaptan.runtime.Mount;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 class HostPathRedirectsTest {
@@ -19,17 +21,20 @@ class HostPathRedirectsTest {
 
     @BeforeEach
     void setUp() {
-        redirects =
-                new HostPathRedirects(
-                        Map.of(
-                                host.resolve("var/log/pods"), node.resolve("logs"),
-                                host.resolve("etc/cni/net.d"), node.resolve("net")));
+        var directories = new HashMap<>(Map.of(host.resolve("etc/cni/net.d"), node.resolve("net")));
+        NodeLogDirectory.of(node)
+                .byStandardPath()
+                .forEach((standard, own) ->
+                        directories.put(Path.of(host + standard.toString()), own));
+        redirects = new HostPathRedirects(directories);
     }
 
     @Test
     void onlyTheStandardDirectoriesAreTheNodesOwn() {
         assertThat(redirects.toHostPath(host.resolve("var/log/pods/a")))
                 .isEqualTo(node.resolve("logs/a"));
+        assertThat(redirects.toHostPath(host.resolve("var/log/containers")))
+                .isEqualTo(node.resolve("container-logs"));
         assertThat(redirects.toHostPath(host.resolve("etc/cni/net.d")))
                 .isEqualTo(node.resolve("net"));
         assertThat(redirects.toHostPath(host.resolve("var/log/pods-old")))
@@ -45,6 +50,14 @@ class HostPathRedirectsTest {
                 .containsExactly(
                         Mount.readOnly(node.resolve("net").toString(), "/host/etc/cni/net.d"));
         assertThat(host.resolve("etc/cni/net.d")).as("the mount point").isDirectory();
+    }
+
+    @Test
+    void aMountOfVarShowsBothLogDirectories() {
+        assertThat(redirects.mountsInside(Mount.readWrite(host + "/var", "/v")))
+                .containsExactly(
+                        Mount.readWrite(node + "/container-logs", "/v/log/containers"),
+                        Mount.readWrite(node + "/logs", "/v/log/pods"));
     }
 
     @Test

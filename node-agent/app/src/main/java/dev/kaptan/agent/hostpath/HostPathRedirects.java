@@ -1,4 +1,4 @@
-package dev.kaptan.agent.volume;
+package dev.kaptan.agent.hostpath;
 
 import dev.kaptan.runtime.Mount;
 
@@ -17,18 +17,18 @@ import java.util.TreeMap;
  * Shows Pods a node's own directories under the paths that add-ons expect, such as {@code
  * /var/log/pods}. Several nodes and clusters share a host, so none can use the host's.
  */
-final class HostPathRedirects {
+public final class HostPathRedirects {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostPathRedirects.class);
 
     private final Map<Path, Path> byStandardPath;
 
-    HostPathRedirects(Map<Path, Path> byStandardPath) {
+    public HostPathRedirects(Map<Path, Path> byStandardPath) {
         this.byStandardPath = new TreeMap<>(byStandardPath);
     }
 
     /** Maps a path in a standard directory to this node's. Returns others unchanged. */
-    Path toHostPath(Path named) {
+    public Path toHostPath(Path named) {
         var path = named.normalize();
         for (var each : byStandardPath.entrySet()) {
             if (path.startsWith(each.getKey())) {
@@ -39,7 +39,7 @@ final class HostPathRedirects {
     }
 
     /** Creates the node's directory that holds a result of {@link #toHostPath}, if there is one. */
-    void createFor(Path hostPath) throws IOException {
+    public void createFor(Path hostPath) throws IOException {
         for (var own : byStandardPath.values()) {
             if (hostPath.startsWith(own)) {
                 Files.createDirectories(own);
@@ -47,11 +47,17 @@ final class HostPathRedirects {
         }
     }
 
-    /** Returns whether {@link #mountsInside} adds to a mount. {@code /} shows the host as it is. */
-    boolean hasDirectoriesIn(Mount mount) {
+    /** Returns whether {@link #mountsInside} adds to a mount. */
+    public boolean hasDirectoriesIn(Mount mount) {
+        return !standardPathsIn(mount).isEmpty();
+    }
+
+    /** A mount of {@code /} has none: it shows the host as it is. */
+    private List<Path> standardPathsIn(Mount mount) {
         var mounted = Path.of(mount.hostPath()).normalize();
-        return mounted.getNameCount() > 0
-                && byStandardPath.keySet().stream().anyMatch(path -> path.startsWith(mounted));
+        return byStandardPath.keySet().stream()
+                .filter(path -> mounted.getNameCount() > 0 && path.startsWith(mounted))
+                .toList();
     }
 
     /**
@@ -59,11 +65,12 @@ final class HostPathRedirects {
      * /var/log}. Creates the mount points on the host, because a runtime cannot in a read-only
      * mount.
      */
-    List<Mount> mountsInside(Mount parent) {
+    public List<Mount> mountsInside(Mount parent) {
         var mounted = Path.of(parent.hostPath()).normalize();
         var mounts = new ArrayList<Mount>();
-        byStandardPath.forEach((standard, own) -> {
-            if (standard.startsWith(mounted) && createBoth(standard, own)) {
+        for (var standard : standardPathsIn(parent)) {
+            var own = toHostPath(standard);
+            if (createBoth(standard, own)) {
                 var inside = Path.of(parent.containerPath()).resolve(mounted.relativize(standard));
                 mounts.add(
                         new Mount(
@@ -73,7 +80,7 @@ final class HostPathRedirects {
                                 Mount.Propagation.NONE,
                                 false));
             }
-        });
+        }
         return mounts;
     }
 
