@@ -18,6 +18,8 @@ import java.util.List;
  *     the engine's default
  * @param runAsUsername a user from the image's {@code /etc/passwd}, used if {@code runAsUser} is
  *     null
+ * @param unmaskedProc whether no paths of {@code /proc} and {@code /sys} are masked or made
+ *     read-only; only in a user namespace
  */
 public record SecurityContext(
         @Nullable Long runAsUser,
@@ -30,7 +32,8 @@ public record SecurityContext(
         boolean noNewPrivileges,
         @Nullable String seccompProfile,
         @Nullable String appArmorProfile,
-        @Nullable String runAsUsername) {
+        @Nullable String runAsUsername,
+        boolean unmaskedProc) {
 
     public SecurityContext {
         supplementalGroups = List.copyOf(supplementalGroups);
@@ -64,7 +67,8 @@ public record SecurityContext(
                 noNewPrivileges,
                 seccompProfile,
                 null,
-                null);
+                null,
+                false);
     }
 
     /** Returns a security context with the container engine's defaults. */

@@ -212,7 +212,8 @@ public abstract class IsolationContract extends EnvironmentContract {
                         false,
                         null,
                         "unconfined",
-                        null);
+                        null,
+                        false);
         String id = running(TestSpecs.with(forever(), security));
         assertThat(sh(id, "cat /proc/self/attr/current || echo unconfined")).contains("unconfined");
     }

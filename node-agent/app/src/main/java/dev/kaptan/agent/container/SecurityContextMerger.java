@@ -65,7 +65,8 @@ final class SecurityContextMerger {
                 Boolean.FALSE.equals(containerContext.getAllowPrivilegeEscalation()),
                 seccomp(),
                 AppArmorValidator.name(AppArmorValidator.profile(containerContext, podSecurity)),
-                implied instanceof ImageUser.Name(String name) ? name : null);
+                implied instanceof ImageUser.Name(String name) ? name : null,
+                "Unmasked".equals(containerContext.getProcMount()));
     }
 
     private List<Long> groups() {

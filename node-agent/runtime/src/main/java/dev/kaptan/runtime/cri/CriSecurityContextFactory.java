@@ -52,7 +52,7 @@ final class CriSecurityContextFactory {
         if (security.runAsGroup() != null) {
             context.setRunAsGroup(number(security.runAsGroup()));
         }
-        if (!security.privileged()) {
+        if (!security.privileged() && !security.unmaskedProc()) {
             context.addAllMaskedPaths(ContainerDefaults.MASKED_PATHS)
                     .addAllReadonlyPaths(ContainerDefaults.READ_ONLY_PATHS);
         }

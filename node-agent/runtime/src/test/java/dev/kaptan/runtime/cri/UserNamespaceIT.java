@@ -6,6 +6,7 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Mount;
 import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.PodIdentity;
+import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
 
@@ -64,6 +65,20 @@ class UserNamespaceIT {
     }
 
     @Test
+    void masksProcUnlessAContainerOptsOut() {
+        var unmasked =
+                new SecurityContext(
+                        null, null, List.of(), false, false, List.of(), List.of(), false, null,
+                        null, null, true);
+        try (var runtime = open("a")) {
+            assertThat(sh(runtime, run(runtime, ONE), "cat /proc/mounts")).contains(" /proc/");
+            assertThat(sh(runtime, run(runtime, TWO, unmasked), "cat /proc/mounts"))
+                    .contains(" /proc ")
+                    .doesNotContain(" /proc/");
+        }
+    }
+
+    @Test
     void avoidsTheRangesOfOtherNodesAndOfEarlierAgents() {
         String first = rangeFromANewAgent("a", ONE);
         assertThat(rangeFromANewAgent("b", TWO)).isNotEqualTo(first);
@@ -110,9 +125,16 @@ class UserNamespaceIT {
     }
 
     private static String run(ContainerRuntime runtime, PodIdentity pod, Mount... mounts) {
+        return run(runtime, pod, SecurityContext.plain(), mounts);
+    }
+
+    private static String run(
+            ContainerRuntime runtime, PodIdentity pod, SecurityContext security, Mount... mounts) {
         String sandbox = runtime.runSandbox(TestSpecs.withUserNamespace(pod));
         var spec = TestSpecs.container(pod, runtime.image(TestSpecs.BUSYBOX), TestCommands.FOREVER);
-        String id = runtime.createContainer(sandbox, TestSpecs.with(spec, List.of(mounts)));
+        String id =
+                runtime.createContainer(
+                        sandbox, TestSpecs.with(TestSpecs.with(spec, security), List.of(mounts)));
         runtime.startContainer(id);
         return id;
     }

@@ -80,11 +80,8 @@ public final class IgnoredFields {
         }
     }
 
-    /**
-     * Charts often spell out defaults, such as {@code seLinuxOptions: {}} and {@code procMount:
-     * Default}.
-     */
+    /** Charts often spell out defaults, such as {@code seLinuxOptions: {}}. */
     private static boolean asksForSomething(Field field) {
-        return !field.isEmpty() && !field.is("false") && !field.is("Default");
+        return !field.isEmpty() && !field.is("false");
     }
 }
