@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-csi-api</artifactId>
   <name>Kaptan :: csi-api</name>
-  <description>Messages and stubs of the Container Storage Interface, of dynamic resource allocation and of plug-in registration, generated from our own .proto files</description>
+  <description>Messages and stubs of the Container Storage Interface, of dynamic resource allocation, of device plugins and of plug-in registration, generated from our own .proto files</description>
 
   <dependencies>
     <dependency>

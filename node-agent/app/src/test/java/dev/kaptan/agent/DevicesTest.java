@@ -5,17 +5,23 @@ import static dev.kaptan.agent.testing.TestPods.bound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.device.TestResourceClaims;
+import dev.kaptan.agent.deviceplugin.SampleDevicePlugin;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.client.testing.TestApiServer;
+import dev.kaptan.csi.driver.FakeRegistrationService;
+import dev.kaptan.csi.driver.UnixSocketServers;
 import dev.kaptan.dra.driver.FakeDraDriver;
 import dev.kaptan.dra.driver.FakeDraService;
 import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.service.Cleanups;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +39,10 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Tests a whole agent with a DRA driver, including agent restarts during device preparation. */
+/**
+ * Tests a whole agent with a DRA driver and a device plugin, including agent restarts during device
+ * preparation.
+ */
 @Tag("integration")
 class DevicesTest {
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -163,5 +172,43 @@ class DevicesTest {
                                                 + " ResourceClaim claim-of-unlucky: it burns"));
         devices.failWith("");
         awaitRunning("unlucky");
+    }
+
+    @Test
+    void podGetsTheDeviceOfAPluginThatTheWatcherFinds() throws Exception {
+        var gpu = "example.com/gpu";
+        var kubelet = directory.resolve("data/kubelet");
+        var registration =
+                new FakeRegistrationService(
+                        "DevicePlugin",
+                        gpu,
+                        "/var/lib/kubelet/plugins/gpu.sock",
+                        "v1beta1",
+                        status -> {});
+        try (var cleanups = new Cleanups()) {
+            var servers = cleanups.own(new UnixSocketServers());
+            cleanups.add(
+                    servers.serve(kubelet.resolve("plugins/gpu.sock"), new SampleDevicePlugin())
+                            ::shutdownNow);
+            cleanups.add(
+                    servers.serve(kubelet.resolve("plugins_registry/gpu.sock"), registration)
+                            ::shutdownNow);
+            Polling.await(SOON)
+                    .until(
+                            () -> AgentUnderTest.node(api).getStatus().getAllocatable(),
+                            all -> new Quantity("3").equals(all.get(gpu)));
+            var two = new ResourceRequirementsBuilder().addToLimits(gpu, new Quantity("2")).build();
+
+            for (var name : List.of("first", "second")) {
+                var pod = bound(name, "busybox:1.36");
+                pod.getSpec().getContainers().getFirst().setResources(two);
+                api.create(pod);
+                await(name, each -> !"Pending".equals(each.getStatus().getPhase()));
+            }
+
+            assertThat(started.get("first")).contains(new EnvironmentVariable("IDS", "c,b"));
+            assertThat(api.pod("second").getStatus().getReason())
+                    .isEqualTo("UnexpectedAdmissionError");
+        }
     }
 }

@@ -79,10 +79,10 @@ public record ContainerSpec(
         var kept = env.stream().filter(variable -> !names.contains(variable.name()));
         return with(
                 Stream.concat(kept, variables.stream()).toList(),
-                Stream.concat(mounts.stream(), files.stream()).toList(),
+                Stream.concat(mounts.stream(), files.stream()).distinct().toList(),
                 resources,
                 targetContainerId,
-                Stream.concat(devices.stream(), more.stream()).toList());
+                Stream.concat(devices.stream(), more.stream()).distinct().toList());
     }
 
     private ContainerSpec with(

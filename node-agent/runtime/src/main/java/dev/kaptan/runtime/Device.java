@@ -34,4 +34,7 @@ public sealed interface Device {
             ArgumentChecks.notBlank("name", name);
         }
     }
+
+    /** An annotation with which a device plugin instructs the OCI runtime. Docker ignores it. */
+    record RuntimeAnnotation(String key, String value) implements Device {}
 }

@@ -31,6 +31,8 @@ class DependencyRulesTest {
         "dev.kaptan.agent.plugin..",
         "dev.kaptan.agent.csi..",
         "dev.kaptan.agent.device..",
+        "dev.kaptan.agent.deviceplugin..",
+        "dev.kaptan.deviceplugin..",
         "dev.kaptan.csi..",
         "dev.kaptan.dra.."
     };
@@ -250,11 +252,15 @@ class DependencyRulesTest {
     }
 
     @Test
-    void onlyThreeNodeAgentPackagesCallDrivers() {
+    void onlyListedNodeAgentPackagesCallDrivers() {
         noClasses()
                 .that(not(resideInAnyPackage(DRIVER_CLIENT_PACKAGES)))
                 .should()
-                .dependOnClassesThat(resideInAnyPackage("dev.kaptan.csi..", "dev.kaptan.dra.."))
+                .dependOnClassesThat(
+                        resideInAnyPackage(
+                                "dev.kaptan.csi..",
+                                "dev.kaptan.dra..",
+                                "dev.kaptan.deviceplugin.."))
                 .because("other packages treat driver volumes and devices like any others")
                 .check(kaptan);
     }

@@ -105,20 +105,12 @@ final class AdmissionPredicates {
                             && !capacity.extended().containsKey(name);
             if (desired > 0
                     && !foreign
-                    && !isProvidedByDevices(name)
+                    && !PodAccessors.isProvidedByClaim(pod, name)
                     && desired > capacity.get(name) - used) {
                 found.add(new InsufficientResource(name, desired, used, capacity.get(name)));
             }
         }
         return found;
-    }
-
-    private boolean isProvidedByDevices(String resource) {
-        var claim =
-                pod.getStatus() == null ? null : pod.getStatus().getExtendedResourceClaimStatus();
-        return claim != null
-                && claim.getRequestMappings().stream()
-                        .anyMatch(mapping -> resource.equals(mapping.getResourceName()));
     }
 
     private boolean hasPortConflict() {

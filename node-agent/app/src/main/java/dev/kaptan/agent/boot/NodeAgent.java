@@ -71,7 +71,14 @@ public final class NodeAgent implements AutoCloseable {
                 new PodWorkersFactory(context, base, host, network, view, eviction, cgroups.pods())
                         .create();
         cleanups.add(workers);
-        reporter = reporter(context, base.runtime, network, eviction, cgroups.reservation);
+        reporter =
+                reporter(
+                        context,
+                        base.runtime,
+                        network,
+                        eviction,
+                        host.plugins,
+                        cgroups.reservation);
         loop =
                 new AgentLoop(
                         context,
@@ -82,13 +89,7 @@ public final class NodeAgent implements AutoCloseable {
                         workers,
                         reporter,
                         eviction.shutdown,
-                        otherLoops(
-                                context,
-                                base,
-                                host,
-                                eviction,
-                                workers,
-                                () -> cgroups.reconcile(view)),
+                        otherLoops(context, base, host, () -> cgroups.reconcile(view)),
                         base.threads);
 
         var properties = context.properties();
@@ -159,6 +160,7 @@ public final class NodeAgent implements AutoCloseable {
             ContainerRuntime runtime,
             HostNetwork network,
             EvictionParts eviction,
+            PluginParts plugins,
             NodeReservation reservation) {
         var properties = context.properties();
         return new NodeStatusReporter(
@@ -180,6 +182,7 @@ public final class NodeAgent implements AutoCloseable {
                         properties.maxPods(),
                         properties.nodesOnEngine(),
                         reservation),
+                plugins.devicePlugins::setCapacity,
                 context.events()::normal,
                 context.events()::warning,
                 // Only simulated Pods get an address of a second family.
@@ -192,13 +195,9 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /** A simulated node skips most loops, because its containers use no host resources. */
-    private static List<Runnable> otherLoops(
-            AgentContext context,
-            RuntimeParts base,
-            PodHostParts host,
-            EvictionParts eviction,
-            PodWorkers workers,
-            Runnable cgroups) {
+    private List<Runnable> otherLoops(
+            AgentContext context, RuntimeParts base, PodHostParts host, Runnable cgroups) {
+
         var mirrors =
                 new MirrorPodSyncer(
                         base.statics,
@@ -219,7 +218,7 @@ public final class NodeAgent implements AutoCloseable {
                                 EVICTION_INTERVAL,
                                 eviction.storageLimits::enforce),
                         new PeriodicTask("cgroups", CGROUP_INTERVAL, cgroups),
-                        host.plugins.discovery(base, workers));
+                        host.plugins.discovery(base, workers, reporter));
     }
 
     /**

@@ -14,7 +14,9 @@ import dev.kaptan.agent.csi.VolumeAttachmentTracker;
 import dev.kaptan.agent.device.DraManager;
 import dev.kaptan.agent.device.DraPluginManager;
 import dev.kaptan.agent.device.ResourceSliceWiper;
+import dev.kaptan.agent.deviceplugin.DeviceManager;
 import dev.kaptan.agent.node.NodeInfoCollector;
+import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.plugin.PluginSocketClient;
 import dev.kaptan.agent.plugin.PluginWatcher;
 import dev.kaptan.agent.spec.PodAccessors;
@@ -25,12 +27,14 @@ import dev.kaptan.service.Cleanups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Wires the clients of the kubelet plugins: CSI drivers and DRA drivers. */
+/** Wires the clients of the kubelet plugins: CSI drivers, DRA drivers and device plugins. */
 final class PluginParts {
 
     final CsiMounter csiVolumes;
     final DraManager devices;
+    final DeviceManager devicePlugins;
 
     private final PluginSocketClient sockets = new PluginSocketClient();
     private final KubeletDirectory kubelet;
@@ -80,15 +84,23 @@ final class PluginParts {
         deviceDrivers =
                 new DraPluginManager(
                         sockets, new ResourceSliceWiper(claims, clock), DraPluginManager.TIMEOUT);
+        var cdi =
+                new CdiDeviceInjector(
+                        new CdiSpecReader(context.settings().cdi().specifications()),
+                        () -> base.runtime.info().features());
+        var checkpoints = properties.dataDir().resolve("devices");
+        devicePlugins =
+                cleanups.own(
+                        new DeviceManager(
+                                checkpoints,
+                                kubelet,
+                                sockets,
+                                cdi,
+                                base.pods::all,
+                                base.threads,
+                                clock));
         devices =
-                new DraManager(
-                        properties.dataDir().resolve("devices"),
-                        deviceDrivers,
-                        claims,
-                        new CdiDeviceInjector(
-                                new CdiSpecReader(context.settings().cdi().specifications()),
-                                () -> base.runtime.info().features()),
-                        NodeInfoCollector.bootId());
+                new DraManager(checkpoints, deviceDrivers, claims, cdi, NodeInfoCollector.bootId());
     }
 
     private static KubeletDirectory kubeletDirectory(AgentSettings settings) {
@@ -102,23 +114,34 @@ final class PluginParts {
     }
 
     /** Returns the loop that finds and registers drivers. */
-    Runnable discovery(RuntimeParts base, PodWorkers workers) {
+    Runnable discovery(RuntimeParts base, PodWorkers workers, NodeStatusReporter reporter) {
         var watcher =
                 new PluginWatcher(
                         kubelet.registry(),
                         kubelet::toHostPath,
                         sockets,
-                        List.of(storageDrivers, deviceDrivers),
+                        List.of(storageDrivers, deviceDrivers, devicePlugins.handler()),
                         base.threads,
                         () -> base.pods.uids().forEach(workers::wake));
-        return new PeriodicTask(
-                "drivers",
-                Duration.ofSeconds(2),
-                () -> {
-                    if (storageDrivers.syncNodeInfo()) {
-                        watcher.scan();
-                        deviceDrivers.cleanUpSlices();
-                    }
-                });
+        var changed = new AtomicBoolean();
+        var scans =
+                new PeriodicTask(
+                        "drivers",
+                        Duration.ofSeconds(2),
+                        () -> {
+                            // Only here, so that a flapping device cannot flood the API server.
+                            if (changed.getAndSet(false)) {
+                                reporter.wake();
+                                base.pods.uids().forEach(workers::retryConfigErrors);
+                            }
+                            if (storageDrivers.syncNodeInfo()) {
+                                watcher.scan();
+                                deviceDrivers.cleanUpSlices();
+                            }
+                        });
+        return () -> {
+            devicePlugins.listen(devices::devices, () -> changed.set(true));
+            scans.run();
+        };
     }
 }

@@ -134,7 +134,8 @@ final class PodHostParts {
                             mounts,
                             images,
                             imageVolumes,
-                            plugins.devices);
+                            plugins.devices,
+                            plugins.devicePlugins);
         }
     }
 

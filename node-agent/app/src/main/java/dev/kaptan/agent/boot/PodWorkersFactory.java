@@ -131,6 +131,7 @@ record PodWorkersFactory(
                 new AppArmorValidator(Path.of("/sys/module/apparmor/parameters/enabled")),
                 capacity,
                 eviction.shutdown::isInProgress,
+                host.plugins.devicePlugins::admit,
                 new PredicateAdmitHandler(
                         base.node, base.pods::all, view::of, allocations, eviction.pending::add));
     }

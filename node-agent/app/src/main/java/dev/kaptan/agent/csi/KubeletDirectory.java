@@ -93,6 +93,16 @@ public final class KubeletDirectory {
         return root.resolve("plugins_registry");
     }
 
+    /** Returns the directory of the sockets of device plugins. */
+    public Path devicePlugins() {
+        return root.resolve("device-plugins");
+    }
+
+    /** Returns the directory of the podresources API's socket. */
+    public Path podResources() {
+        return root.resolve("pod-resources");
+    }
+
     /** Returns the directory in which a driver stages a volume for all Pods of the node. */
     CsiVolumeDirectory staged(String driver, String handle) {
         var place =

@@ -1,6 +1,10 @@
 package dev.kaptan.agent.device;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +32,10 @@ record ClaimInfo(
      *
      * @param requests the names of the claim's requests that the device satisfies; empty for all
      * @param cdi its CDI device names
+     * @param pool null, like {@code name}, in the checkpoint of an older agent
      */
-    record PreparedDevice(List<String> requests, List<String> cdi) {
+    record PreparedDevice(
+            List<String> requests, List<String> cdi, @Nullable String pool, @Nullable String name) {
 
         boolean isFor(String request) {
             // Also matches subrequests, which are named "request/subrequest".
@@ -75,12 +81,22 @@ record ClaimInfo(
         return new ClaimInfo(namespace, name, uid, allocation, pods, created, currentBoot);
     }
 
-    /** Returns the CDI device names for a request, or for all requests if it is "". */
-    List<String> devices(String request) {
-        return parts.stream()
-                .flatMap(driverState -> driverState.devices().stream())
-                .filter(device -> device.isFor(request))
-                .flatMap(device -> device.cdi().stream())
-                .toList();
+    /** Returns the devices for a request, or for all requests if it is "". */
+    List<ClaimedDevice> devices(String request) {
+        var found = new ArrayList<ClaimedDevice>();
+        for (var part : parts) {
+            for (var device : part.devices()) {
+                if (device.isFor(request)) {
+                    found.add(
+                            new ClaimedDevice(
+                                    name,
+                                    part.driver(),
+                                    Objects.toString(device.pool(), ""),
+                                    Objects.toString(device.name(), ""),
+                                    device.cdi()));
+                }
+            }
+        }
+        return found;
     }
 }

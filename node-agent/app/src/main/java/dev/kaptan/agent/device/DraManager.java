@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Prepares and unprepares the DRA devices of this node's Pods. Each request is recorded on disk
@@ -121,7 +122,21 @@ public final class DraManager {
      * @throws PodConfigException if a device cannot be provided on this node
      */
     public ContainerSpec addTo(ContainerSpec spec, Pod pod, PodContainer container) {
-        var names = new ArrayList<String>();
+        var names = requireDevices(pod, container).stream().flatMap(each -> each.cdi().stream());
+        return cdi.add(spec, names.toList());
+    }
+
+    /** Returns a container's devices; none until the Pod is prepared. */
+    public List<ClaimedDevice> devices(Pod pod, PodContainer container) {
+        try {
+            return requireDevices(pod, container);
+        } catch (PodConfigException unprepared) {
+            return List.of();
+        }
+    }
+
+    private List<ClaimedDevice> requireDevices(Pod pod, PodContainer container) {
+        var found = new ArrayList<ClaimedDevice>();
         try {
             for (var use : PodClaimReference.of(pod)) {
                 var note = claimInfos.find(key(pod, use));
@@ -130,13 +145,13 @@ public final class DraManager {
                         throw PodConfigException.of(
                                 "unable to get information for ResourceClaim " + use.claim());
                     }
-                    names.addAll(note.devices(request));
+                    found.addAll(note.devices(request));
                 }
             }
         } catch (PluginDriverException notCreated) {
             throw PodConfigException.of(String.valueOf(notCreated.getMessage()));
         }
-        return cdi.add(spec, names);
+        return found.stream().distinct().toList();
     }
 
     /**

@@ -44,7 +44,9 @@ record RegisteredDraPlugin(
                 .map(device ->
                         new PreparedDevice(
                                 List.copyOf(device.getRequestNamesList()),
-                                List.copyOf(device.getCdiDeviceIdsList())))
+                                List.copyOf(device.getCdiDeviceIdsList()),
+                                device.getPoolName(),
+                                device.getDeviceName()))
                 .toList();
     }
 

@@ -56,6 +56,7 @@ public final class NodeStatusReporter implements Runnable {
     private final NodeSettings settings;
     private final NodeObjectFactory nodeFactory;
     private final NodeLeaseRenewer leaseRenewer;
+    private final Consumer<NodeStatus> deviceCapacity;
     private final NodeEventRecorder events;
     private final NodeEventRecorder warnings;
     private final Consumer<List<String>> onPodCidr;
@@ -69,6 +70,7 @@ public final class NodeStatusReporter implements Runnable {
 
     /**
      * @param informer the informer for this node's Node object
+     * @param deviceCapacity sets the resources of device plugins
      * @param onPodCidr receives the node's Pod CIDRs on every status report
      */
     public NodeStatusReporter(
@@ -76,6 +78,7 @@ public final class NodeStatusReporter implements Runnable {
             Informer<Node> informer,
             NodeInfoCollector collector,
             NodeSettings settings,
+            Consumer<NodeStatus> deviceCapacity,
             NodeEventRecorder events,
             NodeEventRecorder warnings,
             Consumer<List<String>> onPodCidr,
@@ -86,6 +89,7 @@ public final class NodeStatusReporter implements Runnable {
         this.settings = settings;
         this.nodeFactory = new NodeObjectFactory(settings, new ServerRelease(client)::minor);
         this.leaseRenewer = new NodeLeaseRenewer(client, clock);
+        this.deviceCapacity = deviceCapacity;
         this.events = events;
         this.warnings = warnings;
         this.onPodCidr = onPodCidr;
@@ -181,6 +185,7 @@ public final class NodeStatusReporter implements Runnable {
         var status =
                 NodeStatusMerger.merge(
                         node.getStatus(), nodeFactory.status(observed, before, clock.instant()));
+        deviceCapacity.accept(status);
         boolean due = clock.instant().isAfter(reported.plus(STATUS_REPORT_INTERVAL));
         if (due || changed(node.getStatus(), status)) {
             return afterStatusWrite(

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -27,9 +25,6 @@ import java.util.function.Function;
  * restart at any time.
  */
 public final class PluginSocketClient implements AutoCloseable {
-
-    /** The kernel's limit on the length of a socket path (sockaddr_un). */
-    private static final int MAX_SOCKET_PATH_LENGTH = 107;
 
     private @Nullable EventLoopGroup loop;
 
@@ -42,9 +37,9 @@ public final class PluginSocketClient implements AutoCloseable {
     public <S extends AbstractStub<S>, T> T call(
             Path socket, Duration timeout, Function<Channel, S> service, Function<S, T> call)
             throws IOException {
-        var link = isTooLong(socket) ? link(socket) : null;
-        var channel = channel(link == null ? socket : link);
-        try {
+        var path = new ShortSocketPath(socket);
+        var channel = channel(path.address());
+        try (path) {
             return call.apply(
                     service.apply(channel)
                             .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
@@ -52,28 +47,11 @@ public final class PluginSocketClient implements AutoCloseable {
             throw PluginDriverException.of(e.getStatus());
         } finally {
             channel.shutdownNow();
-            remove(link);
         }
     }
 
-    private static boolean isTooLong(Path socket) {
-        return socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_SOCKET_PATH_LENGTH;
-    }
-
-    private static Path link(Path socket) throws IOException {
-        return Files.createSymbolicLink(
-                Files.createTempDirectory("kaptan-plugin").resolve("socket"), socket);
-    }
-
-    private static void remove(@Nullable Path link) throws IOException {
-        if (link != null) {
-            Files.delete(link);
-            Files.delete(link.resolveSibling(""));
-        }
-    }
-
-    private ManagedChannel channel(Path socket) {
-        return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+    private ManagedChannel channel(UnixDomainSocketAddress address) {
+        return NettyChannelBuilder.forAddress(address)
                 .eventLoopGroup(loop())
                 .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
                 .withOption(

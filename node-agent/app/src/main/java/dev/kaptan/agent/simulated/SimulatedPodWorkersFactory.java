@@ -1,5 +1,6 @@
 package dev.kaptan.agent.simulated;
 
+import dev.kaptan.agent.admission.PodAdmitResult;
 import dev.kaptan.agent.admission.PredicateAdmitHandler;
 import dev.kaptan.agent.admission.PredicateAdmitHandler.NodeSource;
 import dev.kaptan.agent.api.ApiConfigMapAndSecretSource;
@@ -102,6 +103,7 @@ record SimulatedPodWorkersFactory(
                 new AppArmorValidator(NO_PROFILES),
                 state,
                 () -> false,
+                pod -> new PodAdmitResult.Admitted(),
                 new PredicateAdmitHandler(node, pods, cache::of, allocations, evictions::add));
     }
 

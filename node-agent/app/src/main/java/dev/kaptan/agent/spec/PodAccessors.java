@@ -140,4 +140,13 @@ public final class PodAccessors {
         }
         return sandbox == null ? null : sandbox.ip();
     }
+
+    /** Returns whether a ResourceClaim provides an extended resource of the Pod (KEP-5004). */
+    public static boolean isProvidedByClaim(Pod pod, String resource) {
+        var claim =
+                pod.getStatus() == null ? null : pod.getStatus().getExtendedResourceClaimStatus();
+        return claim != null
+                && claim.getRequestMappings().stream()
+                        .anyMatch(mapping -> resource.equals(mapping.getResourceName()));
+    }
 }

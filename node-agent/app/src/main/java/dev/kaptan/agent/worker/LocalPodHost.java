@@ -2,6 +2,7 @@ package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.device.DraManager;
+import dev.kaptan.agent.deviceplugin.DeviceManager;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.spec.PodContainer;
@@ -37,7 +38,8 @@ public record LocalPodHost(
         ContainerMountResolver mountResolver,
         ImagePuller images,
         ImageVolumeStore imageVolumes,
-        DraManager devices)
+        DraManager devices,
+        DeviceManager devicePlugins)
         implements PodHost {
 
     private static final int MAX_TERMINATION_MESSAGE_BYTES = 4096;
@@ -117,7 +119,8 @@ public record LocalPodHost(
     @Override
     public ContainerSpec addDevices(ContainerSpec spec, Pod pod, PodContainer container) {
         var blockVolumes = mountResolver.devices(pod, container);
-        return devices.addTo(spec.withDevices(List.of(), List.of(), blockVolumes), pod, container);
+        var withVolumes = spec.withDevices(List.of(), List.of(), blockVolumes);
+        return devices.addTo(devicePlugins.addTo(withVolumes, pod, container), pod, container);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.kaptan.agent.plan.PodEviction;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Runs all of the node's admission checks for a new Pod. A Pod that has run before is never
@@ -20,6 +21,7 @@ public final class PodAdmitHandlers {
     private final AppArmorValidator appArmor;
     private final NodeEvictionState evictionState;
     private final BooleanSupplier shuttingDown;
+    private final Function<Pod, PodAdmitResult> devices;
     private final PredicateAdmitHandler admitHandler;
 
     public PodAdmitHandlers(
@@ -27,11 +29,13 @@ public final class PodAdmitHandlers {
             AppArmorValidator appArmor,
             NodeEvictionState evictionState,
             BooleanSupplier shuttingDown,
+            Function<Pod, PodAdmitResult> devices,
             PredicateAdmitHandler admitHandler) {
         this.shuttingDown = shuttingDown;
         this.sysctls = sysctls;
         this.appArmor = appArmor;
         this.evictionState = evictionState;
+        this.devices = devices;
         this.admitHandler = admitHandler;
     }
 
@@ -52,6 +56,10 @@ public final class PodAdmitHandlers {
             if (shuttingDown.getAsBoolean()) {
                 return new Rejected(
                         "NodeShutdown", "Pod was rejected as the node is shutting down.");
+            }
+            var allocated = devices.apply(pod);
+            if (!(allocated instanceof PodAdmitResult.Admitted)) {
+                return allocated;
             }
         }
         return admitHandler.admit(pod);

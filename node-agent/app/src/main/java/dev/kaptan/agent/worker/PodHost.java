@@ -98,7 +98,7 @@ public interface PodHost {
     /** Reads an env file from the Pod's volumes, as {@link EnvFileSource} specifies. */
     @Nullable String readEnvFile(Pod pod, FileKeySelector selector);
 
-    /** Adds the container's block volumes and claimed devices to its runtime spec. */
+    /** Adds the container's block volumes and allocated devices to its runtime spec. */
     ContainerSpec addDevices(ContainerSpec spec, Pod pod, PodContainer container);
 
     /** Returns what an exited container wrote to its {@code terminationMessagePath}, or "". */

@@ -15,11 +15,8 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.dra.driver.FakeDraDriver;
 import dev.kaptan.dra.driver.FakeDraService;
-import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.EnvironmentVariable;
-import dev.kaptan.runtime.PodIdentity;
-import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -157,26 +154,7 @@ class DraManagerTest {
     }
 
     private static ContainerSpec container() {
-        return new ContainerSpec(
-                new PodIdentity("default", "p", "u"),
-                "a",
-                0,
-                "sha256:1",
-                "busybox",
-                null,
-                null,
-                List.of(new EnvironmentVariable("DEVICE", "the Pod's own")),
-                null,
-                List.of(),
-                ContainerResources.bestEffort(),
-                SecurityContext.plain(),
-                false,
-                false,
-                false,
-                null,
-                Map.of(),
-                null,
-                List.of());
+        return TestPods.runtimeSpec(new EnvironmentVariable("DEVICE", "the Pod's own"));
     }
 
     private static List<EnvironmentVariable> env(DraManager devices, Pod pod) {
@@ -191,7 +169,14 @@ class DraManagerTest {
         allocate("c", DRIVER, "u1");
         var pod = using("c", pod("u1"));
         var devices = devices();
+        var container = PodContainer.named(pod, "a");
+        assertThat(devices.devices(pod, container)).isEmpty();
+
         devices.prepare(pod);
+
+        assertThat(devices().devices(pod, container))
+                .map(each -> List.of(each.claim(), each.driver(), each.pool(), each.name()))
+                .containsExactly(List.of("c", DRIVER, "pool", "d"));
         assertThat(env(devices, pod)).containsExactly(new EnvironmentVariable("DEVICE", "c"));
         devices.release("u1");
         assertThat(driver.calls()).containsExactly("prepare c", "unprepare c");

@@ -1,9 +1,18 @@
 package dev.kaptan.agent.testing;
 
+import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.EnvironmentVariable;
+import dev.kaptan.runtime.PodIdentity;
+import dev.kaptan.runtime.SecurityContext;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+
+import java.util.List;
+import java.util.Map;
 
 /** Builds Pods for tests. */
 public final class TestPods {
@@ -69,5 +78,28 @@ public final class TestPods {
                 .endContainer()
                 .endSpec()
                 .build();
+    }
+
+    public static ContainerSpec runtimeSpec(EnvironmentVariable... env) {
+        return new ContainerSpec(
+                new PodIdentity("default", "p", "u"),
+                "a",
+                0,
+                "sha256:1",
+                "busybox",
+                null,
+                null,
+                List.of(env),
+                null,
+                List.of(),
+                ContainerResources.bestEffort(),
+                SecurityContext.plain(),
+                false,
+                false,
+                false,
+                null,
+                Map.of(),
+                null,
+                List.of());
     }
 }

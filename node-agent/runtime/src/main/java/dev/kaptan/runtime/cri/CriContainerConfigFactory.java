@@ -170,6 +170,7 @@ final class CriContainerConfigFactory {
                                     .setHostPath(HostDeviceValidator.require(host))
                                     .setContainerPath(container)
                                     .setPermissions(permissions));
+            case Device.RuntimeAnnotation(var key, var value) -> config.putAnnotations(key, value);
             case Device.CdiDevice(var name) ->
                     config.addCDIDevices(CDIDevice.newBuilder().setName(name));
         }

@@ -15,6 +15,7 @@ import dev.kaptan.runtime.adapter.RuntimeLabels;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Translates a container spec to a Docker create request. */
 final class DockerContainerConfigurer {
@@ -84,7 +85,7 @@ final class DockerContainerConfigurer {
                         .withMounts(spec.mounts().stream().map(DockerBindMounts::of).toList())
                         .withDevices(
                                 spec.devices().stream()
-                                        .map(DockerContainerConfigurer::device)
+                                        .flatMap(DockerContainerConfigurer::device)
                                         .toList())
                         .withLogConfig(logConfig());
         switch (sandbox.pidMode()) {
@@ -127,11 +128,13 @@ final class DockerContainerConfigurer {
         }
     }
 
-    private static com.github.dockerjava.api.model.Device device(Device device) {
+    private static Stream<com.github.dockerjava.api.model.Device> device(Device device) {
         return switch (device) {
             case Device.DeviceNode(var host, var container, var permissions) ->
-                    new com.github.dockerjava.api.model.Device(
-                            permissions, container, HostDeviceValidator.require(host));
+                    Stream.of(
+                            new com.github.dockerjava.api.model.Device(
+                                    permissions, container, HostDeviceValidator.require(host)));
+            case Device.RuntimeAnnotation ignored -> Stream.empty();
             case Device.CdiDevice(var name) ->
                     throw ContainerRuntimeException.of(
                             ContainerRuntimeException.Kind.CREATE,
