@@ -1,6 +1,7 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
+import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class KubeletSummaryClient implements KubeletStatsReader {
             return NONE.summary(nodeName, host, port);
         }
         var headers = new LinkedHashMap<String, String>();
-        headers.put("Host", host + ":" + port);
+        headers.put("Host", IpAddress.withPort(host, port));
         headers.put("Connection", "close");
         headers.put("Accept", "application/json");
         try (var node = BackendConnection.open(tls, host, port, nodeName)) {

@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
 import dev.kaptan.api.engine.server.exchange.WebSocketWriter;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.service.httpclient.Http1Response;
 
 import org.jspecify.annotations.Nullable;
@@ -154,7 +155,7 @@ public final class NodeStreamConnector {
 
     private static Map<String, String> withHost(NodeStream stream, Map<String, String> headers) {
         var all = new LinkedHashMap<String, String>();
-        all.put("Host", stream.host() + ":" + stream.port());
+        all.put("Host", IpAddress.withPort(stream.host(), stream.port()));
         all.putAll(headers);
         return all;
     }

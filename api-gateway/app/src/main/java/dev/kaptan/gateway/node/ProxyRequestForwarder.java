@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
 import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ public final class ProxyRequestForwarder {
                     new ProxyUrlRewriter(
                             target.prefix(),
                             Set.of(
-                                    target.host() + ":" + target.port(),
+                                    IpAddress.withPort(target.host(), target.port()),
                                     target.host(),
                                     Objects.requireNonNullElse(exchange.header("Host"), "-")));
             send(node, target, upgrade, links, exchange);

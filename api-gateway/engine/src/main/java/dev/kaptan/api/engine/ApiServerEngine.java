@@ -101,6 +101,7 @@ import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.CelValidationRuleCompiler;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -203,7 +204,7 @@ final class ApiServerEngine implements ApiServer {
                         () -> disabledKinds.removeFrom(registry.current().kinds()),
                         aggregation::versions,
                         health,
-                        config.advertiseAddress() + ":" + config.advertisePort());
+                        IpAddress.withPort(config.advertiseAddress(), config.advertisePort()));
         this.crds =
                 CrdController.of(
                         registry,

@@ -52,6 +52,11 @@ public final class IpAddress {
         return isIpv6(text) ? parse(text).toString() : text;
     }
 
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
+    public static String withPort(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
     public static boolean isValid(String text) {
         return parseOrNull(text) != null;
     }

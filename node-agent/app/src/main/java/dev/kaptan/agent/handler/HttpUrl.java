@@ -1,5 +1,7 @@
 package dev.kaptan.agent.handler;
 
+import dev.kaptan.helpers.net.IpAddress;
+
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
@@ -50,7 +52,7 @@ record HttpUrl(boolean https, String host, int port, String path) {
 
     /** Returns {@code host:port}. */
     String hostAndPort() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return IpAddress.withPort(host, port);
     }
 
     @Override
