@@ -351,7 +351,7 @@ final class AllControllersFactory implements ControlLoopFactory {
     }
 
     private void addBuiltInComponents(List<ControlLoop> loops, ManagerContext context) {
-        var loadBalancers = settings.network().loadBalancerCidr();
+        var loadBalancers = settings.network().loadBalancerCidrs();
         if (loadBalancers != null && settings.runs(BuiltInComponent.SERVICELB)) {
             loops.add(new LoadBalancerController(loadBalancers, context));
         }

@@ -4,7 +4,6 @@ import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.HostName;
 
@@ -26,8 +25,8 @@ import java.util.function.Consumer;
  *
  * @param clusterCidr the range from which Nodes get their Pod CIDRs, or one range of each IP family
  *     with a comma between them
- * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null leaves
- *     them to an external controller
+ * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP, or one of
+ *     each IP family with a comma between them; null leaves them to an external controller
  * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}, which is created if
  *     missing; null creates none
  * @param rootCa the PEM file published in every namespace as {@code kube-root-ca.crt}; null
@@ -66,7 +65,7 @@ public record ControllerProperties(
         requireRange("cluster-cidr", clusterCidr, IpPrefix::parseOnePerFamily);
         disable = Set.copyOf(disable);
         if (loadBalancerCidr != null) {
-            requireRange("load-balancer-cidr", loadBalancerCidr, Ipv4Cidr::parse);
+            requireRange("load-balancer-cidr", loadBalancerCidr, IpPrefix::parseOnePerFamily);
         }
         if (rootCa != null) {
             requireFile("root-ca", rootCa, "the PEM file of the cluster's CA");
@@ -121,7 +120,9 @@ public record ControllerProperties(
         return new ControllerSettings(
                 new ControllerSettings.Network(
                         IpPrefix.parseOnePerFamily(clusterCidr),
-                        loadBalancerCidr == null ? null : Ipv4Cidr.parse(loadBalancerCidr),
+                        loadBalancerCidr == null
+                                ? null
+                                : IpPrefix.parseOnePerFamily(loadBalancerCidr),
                         clusterDns),
                 rootCa == null ? null : Files.readString(rootCa),
                 clusterSigning == null ? null : clusterSigning.authority(),

@@ -4,7 +4,6 @@ import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
@@ -42,14 +41,14 @@ public record ControllerSettings(
      * The addresses that controllers assign.
      *
      * @param clusterCidrs the ranges from which Nodes get their Pod CIDRs, one for each IP family
-     * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null
+     * @param loadBalancerCidrs the ranges from which Services of type LoadBalancer get an IP; null
      *     disables the load balancer, Ingress and Gateway controllers
      * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}; null creates
      *     none
      */
     public record Network(
             List<IpPrefix> clusterCidrs,
-            @Nullable Ipv4Cidr loadBalancerCidr,
+            @Nullable List<IpPrefix> loadBalancerCidrs,
             @Nullable String clusterDns) {}
 
     /**

@@ -9,7 +9,6 @@ import dev.kaptan.controller.podgc.PodGcController;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.controller.ControlLoop;
 
@@ -147,7 +146,7 @@ class ControllerAccountsTest {
         return new ControllerSettings(
                 new ControllerSettings.Network(
                         IpPrefix.parseOnePerFamily("10.244.0.0/16"),
-                        Ipv4Cidr.parse("192.0.2.0/24"),
+                        IpPrefix.parseOnePerFamily("192.0.2.0/24"),
                         "10.96.0.10"),
                 "PEM",
                 null,

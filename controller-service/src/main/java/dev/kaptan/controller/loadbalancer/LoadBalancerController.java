@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
 import dev.kaptan.controller.loop.ManagerContext;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -14,8 +14,6 @@ import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.List;
@@ -34,18 +32,19 @@ public final class LoadBalancerController implements ControlLoop {
     private final LoadBalancerIpAllocator addresses;
     private final Informer<Service> services;
     private final Controller<ObjectKey> controller;
-    private final Map<String, String> recentlyAssigned = new HashMap<>();
+    private final Map<String, List<String>> recentlyAssigned = new HashMap<>();
     private final Map<ObjectKey, Assignments> assignments = new HashMap<>();
 
     /**
      * Creates the controller.
      *
-     * @param range the load balancer IP range; nothing else on the network may use it
+     * @param ranges the load balancer range of each IP family; nothing else on the network may use
+     *     them
      */
-    public LoadBalancerController(Ipv4Cidr range, ManagerContext shared) {
+    public LoadBalancerController(List<IpPrefix> ranges, ManagerContext shared) {
         var context = shared.of("service-controller");
         this.context = context;
-        addresses = new LoadBalancerIpAllocator(range);
+        addresses = new LoadBalancerIpAllocator(ranges);
         // One worker, because two could assign the same IP to two Services.
         controller = context.controllers().controller("service_lb", 1, this::reconcile);
         services = context.informers().of(Service.class);
@@ -74,7 +73,7 @@ public final class LoadBalancerController implements ControlLoop {
         }
         return switch (addresses.plan(service, services.store().list(), recentlyAssigned)) {
             case Allocation.NoChange nothing -> ReconcileResult.done();
-            case Allocation.Assign(String address) -> assign(service, address);
+            case Allocation.Assign(var ips) -> assign(service, ips);
             case Allocation.Yield(String address) -> {
                 recentlyAssigned.remove(service.getMetadata().getUid());
                 yield yieldTo(service, "has assigned " + address);
@@ -96,13 +95,14 @@ public final class LoadBalancerController implements ControlLoop {
      * Forgets recent IP assignments once the informer cache shows them or the Service is deleted.
      */
     private void pruneAssignments() {
-        var shown = new HashMap<String, @Nullable String>();
+        var shown = new HashMap<String, List<String>>();
         if (!recentlyAssigned.isEmpty()) {
             services.store()
                     .list()
                     .forEach(each ->
                             shown.put(
-                                    each.getMetadata().getUid(), addresses.assignedAddress(each)));
+                                    each.getMetadata().getUid(),
+                                    addresses.assignedAddresses(each)));
         }
         recentlyAssigned
                 .entrySet()
@@ -111,17 +111,24 @@ public final class LoadBalancerController implements ControlLoop {
                                 || entry.getValue().equals(shown.get(entry.getKey())));
     }
 
-    private ReconcileResult assign(Service service, String address) {
+    private ReconcileResult assign(Service service, List<String> ips) {
         var uid = service.getMetadata().getUid();
         var known = assignments.get(ObjectKey.of(service));
-        boolean hasNone = addresses.assignedAddress(service) == null;
+        boolean hasNone = addresses.assignedAddresses(service).isEmpty();
         int count = hasNone && known != null && known.uid().equals(uid) ? known.count() : 0;
         if (count >= MAX_ASSIGNMENTS) {
             return yieldTo(service, "keeps removing the address");
         }
-        recentlyAssigned.put(uid, address);
-        var ingress = new LoadBalancerIngressBuilder().withIp(address).withIpMode("VIP").build();
-        write(service, List.of(ingress));
+        recentlyAssigned.put(uid, ips);
+        write(
+                service,
+                ips.stream()
+                        .map(ip ->
+                                new LoadBalancerIngressBuilder()
+                                        .withIp(ip)
+                                        .withIpMode("VIP")
+                                        .build())
+                        .toList());
         assignments.put(ObjectKey.of(service), new Assignments(uid, count + 1));
         context.events().normal(service, "EnsuredLoadBalancer", "Ensured load balancer");
         return ReconcileResult.done();

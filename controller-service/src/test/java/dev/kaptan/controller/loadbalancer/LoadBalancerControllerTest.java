@@ -3,7 +3,7 @@ package dev.kaptan.controller.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.simulation.SimulatedCluster;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -27,7 +27,7 @@ class LoadBalancerControllerTest {
                         Instant.parse("2026-01-01T00:00:00Z"),
                         context ->
                                 new LoadBalancerController(
-                                        Ipv4Cidr.parse("10.97.0.0/24"), context));
+                                        IpPrefix.parseOnePerFamily("10.97.0.0/24"), context));
         cluster.apply(
                 """
                 apiVersion: v1

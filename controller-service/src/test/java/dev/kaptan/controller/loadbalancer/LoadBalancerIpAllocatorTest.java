@@ -3,7 +3,7 @@ package dev.kaptan.controller.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 class LoadBalancerIpAllocatorTest {
 
     private final LoadBalancerIpAllocator addresses =
-            new LoadBalancerIpAllocator(Ipv4Cidr.parse("10.97.0.0/29"));
+            new LoadBalancerIpAllocator(IpPrefix.parseOnePerFamily("10.97.0.0/29,fd00::/64"));
 
     private static Service service(String name, String type, String address) {
         var builder =
@@ -50,13 +50,13 @@ class LoadBalancerIpAllocatorTest {
     @Test
     void assignsTheFirstFreeAddress() {
         assertThat(plan(service("a", "LoadBalancer", null)))
-                .isEqualTo(new Allocation.Assign("10.97.0.1"));
+                .isEqualTo(new Allocation.Assign(List.of("10.97.0.1")));
         assertThat(
                         addresses.plan(
                                 service("a", "LoadBalancer", null),
                                 List.of(service("b", "LoadBalancer", "10.97.0.1")),
-                                Map.of("c", "10.97.0.2", "a", "10.97.0.3")))
-                .isEqualTo(new Allocation.Assign("10.97.0.3"));
+                                Map.of("c", List.of("10.97.0.2"), "a", List.of("10.97.0.3"))))
+                .isEqualTo(new Allocation.Assign(List.of("10.97.0.3")));
     }
 
     @Test
@@ -71,7 +71,7 @@ class LoadBalancerIpAllocatorTest {
         assertThat(plan(service("a", "LoadBalancer", "192.0.2.1")))
                 .isEqualTo(new Allocation.Yield("192.0.2.1"));
         assertThat(plan(service("a", "LoadBalancer", "127.0.0.1")))
-                .isEqualTo(new Allocation.Assign("10.97.0.1"));
+                .isEqualTo(new Allocation.Assign(List.of("10.97.0.1")));
     }
 
     @Test
@@ -85,7 +85,7 @@ class LoadBalancerIpAllocatorTest {
     void assignsTheRequestedAddressOrReportsWhyNot() {
         var service = service("a", "LoadBalancer", "10.97.0.1");
         service.getSpec().setLoadBalancerIP("10.97.0.4");
-        assertThat(plan(service)).isEqualTo(new Allocation.Assign("10.97.0.4"));
+        assertThat(plan(service)).isEqualTo(new Allocation.Assign(List.of("10.97.0.4")));
         assertThat(plan(service, service("b", "LoadBalancer", "10.97.0.4")))
                 .isEqualTo(new Allocation.Reject("10.97.0.4 belongs to another Service"));
         service.getSpec().setLoadBalancerIP("192.0.2.1");
@@ -111,7 +111,7 @@ class LoadBalancerIpAllocatorTest {
                         switch (addresses.plan(service, all, Map.of())) {
                             case Allocation.NoChange nothing -> service;
                             case Allocation.Yield other -> service;
-                            case Allocation.Assign(String address) -> service(name, type, address);
+                            case Allocation.Assign(var ips) -> service(name, type, ips.getFirst());
                             case Allocation.Release withdraw -> service(name, type, null);
                             case Allocation.Reject refuse -> service(name, "ClusterIP", null);
                         };
@@ -121,11 +121,25 @@ class LoadBalancerIpAllocatorTest {
                         .isEqualTo(new Allocation.NoChange());
                 var given =
                         all.stream()
-                                .map(addresses::assignedAddress)
-                                .filter(address -> address != null)
+                                .map(addresses::assignedAddresses)
+                                .flatMap(List::stream)
                                 .toList();
                 assertThat(new HashSet<>(given)).as("seed " + seed).hasSameSizeAs(given);
             }
         }
+    }
+
+    @Test
+    void followsTheIpFamiliesOfAServiceAndKeepsItsAddress() {
+        var service = service("a", "LoadBalancer", "10.97.0.4");
+        service.getSpec().setIpFamilies(List.of("IPv4", "IPv6"));
+        assertThat(plan(service, service("b", "LoadBalancer", "fd00::1")))
+                .isEqualTo(new Allocation.Assign(List.of("10.97.0.4", "fd00::2")));
+
+        service.getSpec().setLoadBalancerIP("fd00:0::9");
+        assertThat(plan(service)).isEqualTo(new Allocation.Assign(List.of("10.97.0.4", "fd00::9")));
+
+        service.getSpec().setIpFamilies(List.of("IPv6"));
+        assertThat(plan(service)).isEqualTo(new Allocation.Assign(List.of("fd00::9")));
     }
 }

@@ -295,7 +295,8 @@ public final class InMemoryBackend implements Backend {
                                         family().join(
                                                         SimulatedNodes.POD_RANGE,
                                                         SimulatedNodes.IPV6_POD_RANGE)),
-                                Ipv4Cidr.parse("192.0.2.0/24"),
+                                IpPrefix.parseOnePerFamily(
+                                        family().serviceRanges(Ipv4Cidr.parse("192.0.2.0/24"))),
                                 null),
                         null,
                         null,
