@@ -1,11 +1,17 @@
 package dev.kaptan.linux;
 
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Creates and removes a bridge with ioctls (netdevice(7), {@code linux/sockios.h}), because a
@@ -14,6 +20,7 @@ import java.util.Arrays;
 public final class BridgeDevice {
 
     private static final int AF_INET = 2;
+    private static final int AF_INET6 = 10;
     private static final int SOCK_DGRAM = 2;
 
     private static final long SIOCGIFFLAGS = 0x8913;
@@ -22,6 +29,7 @@ public final class BridgeDevice {
     private static final long SIOCSIFNETMASK = 0x891c;
     private static final long SIOCSIFHWADDR = 0x8924;
     private static final long SIOCGIFHWADDR = 0x8927;
+    private static final long SIOCGIFINDEX = 0x8933;
     private static final long SIOCBRADDBR = 0x89a0;
     private static final long SIOCBRDELBR = 0x89a1;
 
@@ -48,25 +56,59 @@ public final class BridgeDevice {
     }
 
     /**
-     * Creates a bridge and gives it the first address of the range. The MAC address is pinned,
+     * Creates a bridge and gives it the first address of each range. The MAC address is pinned,
      * because the kernel would otherwise change it as Pods come and go, which briefly disconnects
      * the other Pods.
      *
      * @return false if a bridge of that name exists or it cannot be created
      */
-    public static boolean create(String name, Ipv4Cidr range) {
+    public static boolean create(String name, List<IpPrefix> ranges) {
         return withInterface(
                 name,
                 (request, kernel) ->
                         kernel.call(SIOCBRADDBR)
                                 && kernel.call(SIOCGIFHWADDR)
                                 && kernel.call(SIOCSIFHWADDR)
-                                && kernel.call(
-                                        address(request, range.gateway().bits(), SIOCSIFADDR))
-                                && kernel.call(
-                                        address(request, range.mask().bits(), SIOCSIFNETMASK))
+                                && ranges.stream()
+                                        .allMatch(range ->
+                                                range.family() == IpFamily.IPV4
+                                                        ? addIpv4(
+                                                                request,
+                                                                kernel,
+                                                                Ipv4Cidr.parse(range.toString()))
+                                                        : kernel.call(SIOCGIFINDEX)
+                                                                && addIpv6(
+                                                                        name,
+                                                                        request.getInt(VALUE),
+                                                                        range))
                                 && kernel.call(SIOCGIFFLAGS)
                                 && kernel.call(up(request)));
+    }
+
+    private static boolean addIpv4(ByteBuffer request, InterfaceIoctl kernel, Ipv4Cidr range) {
+        return kernel.call(address(request, range.gateway().bits(), SIOCSIFADDR))
+                && kernel.call(address(request, range.mask().bits(), SIOCSIFNETMASK));
+    }
+
+    private static boolean addIpv6(String name, int index, IpPrefix range) {
+        var settings = Path.of("/proc/sys/net/ipv6/conf", name);
+        try {
+            // Nothing can bind an address during duplicate address detection.
+            Files.writeString(settings.resolve("accept_dad"), "0");
+            // No Pod may become the host's router.
+            Files.writeString(settings.resolve("accept_ra"), "0");
+        } catch (IOException noIpv6) {
+            return false;
+        }
+        var request = ByteBuffer.allocate(IFREQ_SIZE).order(ByteOrder.nativeOrder());
+        // struct in6_ifreq
+        request.put(range.at(1).toInetAddress().getAddress()).putInt(range.prefix()).putInt(index);
+        long socket = CFunction.SOCKET.call(AF_INET6, SOCK_DGRAM, 0);
+        try {
+            return CFunction.IOCTL.call(socket, SIOCSIFADDR, request.array()) == 0;
+        } finally {
+            CFunction.CLOSE.call(socket);
+        }
     }
 
     private static long address(ByteBuffer request, int bits, long operation) {

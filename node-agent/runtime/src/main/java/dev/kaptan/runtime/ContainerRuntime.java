@@ -29,10 +29,11 @@ public interface ContainerRuntime extends AutoCloseable {
     CgroupDriver cgroupDriver();
 
     /**
-     * Sets the node's Pod CIDR, from which sandboxes get their addresses. Until it is set, starting
-     * a sandbox without host networking fails with {@code ContainerRuntimeException.Kind.NETWORK}.
+     * Sets the node's Pod CIDR of each IP family, from which sandboxes get their addresses. Until
+     * it is set, starting a sandbox without host networking fails with {@code
+     * ContainerRuntimeException.Kind.NETWORK}.
      */
-    void updatePodCidr(String podCidr);
+    void updatePodCidr(List<String> podCidrs);
 
     /** Returns all sandboxes of this node, running or not. */
     List<Sandbox> sandboxes();

@@ -70,8 +70,8 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void rejectsAnInvalidPodCidr() {
-        assertFails(Kind.NETWORK, () -> runtime.updatePodCidr("10.244.0.0"));
-        assertFails(Kind.NETWORK, () -> runtime.updatePodCidr("10.244.0.7/24"));
+        assertFails(Kind.NETWORK, () -> runtime.updatePodCidr(List.of("10.244.0.0")));
+        assertFails(Kind.NETWORK, () -> runtime.updatePodCidr(List.of("10.244.0.7/24")));
     }
 
     @Test
@@ -92,7 +92,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void runsASandboxWithAUserNamespaceOnlyIfItReportsSupport() {
-        runtime.updatePodCidr(podCidr());
+        runtime.updatePodCidr(List.of(podCidr()));
         var spec = TestSpecs.withUserNamespace(pod);
         if (runtime.info().handlers().stream().anyMatch(RuntimeHandler::userNamespaces)) {
             assertThat(runtime.runSandbox(spec)).isNotBlank();
@@ -104,7 +104,7 @@ public abstract class ContainerRuntimeContract {
 
     @Test
     void neverGivesTwoSandboxesTheSameAddress() {
-        runtime.updatePodCidr(podCidr());
+        runtime.updatePodCidr(List.of(podCidr()));
         for (int i = 0; i < 4; i++) {
             runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("web-" + i), 0));
         }
@@ -432,7 +432,7 @@ public abstract class ContainerRuntimeContract {
     }
 
     protected final String sandbox() {
-        runtime.updatePodCidr(podCidr());
+        runtime.updatePodCidr(List.of(podCidr()));
         return runtime.runSandbox(SandboxSpec.plain(pod, 0));
     }
 

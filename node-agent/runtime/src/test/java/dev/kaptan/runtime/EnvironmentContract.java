@@ -45,7 +45,7 @@ public abstract class EnvironmentContract {
     final void open() {
         node = node();
         runtime = node.open();
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         image = runtime.image(TestSpecs.BUSYBOX);
     }
 

@@ -48,9 +48,9 @@ public abstract class MultiNodeContract {
 
     @Test
     void letsTheHostAndOtherPodsReachAPodByItsAddress() throws InterruptedException {
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         try (var other = neighbour.open()) {
-            other.updatePodCidr(neighbour.podCidr());
+            other.updatePodCidr(List.of(neighbour.podCidr()));
             TestServers.start(runtime, SandboxSpec.plain(TestSpecs.pod("web"), 0), TestServers.WEB);
             String address = runtime.sandboxes().getFirst().ip();
             Polling.await("host reaches pod", TIMEOUT)
@@ -67,9 +67,9 @@ public abstract class MultiNodeContract {
 
     @Test
     void isolatesNodesOnOneEngine() {
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         try (var other = neighbour.open()) {
-            other.updatePodCidr(neighbour.podCidr());
+            other.updatePodCidr(List.of(neighbour.podCidr()));
             String id =
                     TestServers.start(
                             runtime,
@@ -83,7 +83,7 @@ public abstract class MultiNodeContract {
 
     @Test
     void adoptsRunningSandboxesAndTheirAddressesAfterARestart() {
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         String id =
                 TestServers.start(
                         runtime, SandboxSpec.plain(TestSpecs.pod("old"), 0), TestCommands.FOREVER);
@@ -91,7 +91,7 @@ public abstract class MultiNodeContract {
         Sandbox sandbox = runtime.sandboxes().getFirst();
         runtime.close();
         runtime = node.open();
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         assertThat(runtime.containers()).containsExactly(before);
         assertThat(runtime.sandboxes()).containsExactly(sandbox);
         runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("new"), 0));
@@ -100,7 +100,7 @@ public abstract class MultiNodeContract {
 
     @Test
     void givesDistinctAddressesToSandboxesThatStartTogether() throws Exception {
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Callable<String>> starts = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
@@ -116,7 +116,7 @@ public abstract class MultiNodeContract {
 
     @Test
     void publishesHostPorts() throws Exception {
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         int port = TestServers.freePort();
         TestServers.start(runtime, publishing("ports", port), TestServers.WEB);
         Polling.await("host port", TIMEOUT).until(() -> TestServers.connects("127.0.0.1", port));

@@ -40,7 +40,7 @@ public abstract class StreamsContract {
     final void open() {
         node = node();
         runtime = node.open();
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
     }
 
     @AfterEach

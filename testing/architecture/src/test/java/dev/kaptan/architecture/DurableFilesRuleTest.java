@@ -46,6 +46,8 @@ class DurableFilesRuleTest {
                     entry("DurableFiles", "is the writer"),
                     entry("CgroupfsTree", KERNEL),
                     entry("DirectPrivilegedHostAccess", KERNEL),
+                    entry("BridgeDevice", KERNEL),
+                    entry("HostIpv6", KERNEL),
                     entry("OomScores", KERNEL),
                     entry("AuditLogBackend", LOG),
                     entry("ContainerdLogRotator", LOG),

@@ -42,7 +42,7 @@ public sealed interface NodeEngine {
                                     embedded.directory(),
                                     node,
                                     nodeDirectory.resolve("logs"),
-                                    podRange()));
+                                    podRange().toString()));
         };
     }
 

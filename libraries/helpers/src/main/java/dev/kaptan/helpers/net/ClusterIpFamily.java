@@ -47,6 +47,16 @@ public enum ClusterIpFamily {
         return String.join(",", select(ipv4, ipv6));
     }
 
+    /** Returns the Pod CIDRs that go with an IPv4 range, in the form of {@link #join}. */
+    public String podRanges(Ipv4Cidr range) {
+        return join(range.toString(), Ipv6Ranges.ofPods(range).toString());
+    }
+
+    /** Like {@link #podRanges}, for cluster IPs or load balancer IPs. */
+    public String serviceRanges(Ipv4Cidr range) {
+        return join(range.toString(), Ipv6Ranges.ofServices(range).toString());
+    }
+
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -3,7 +3,6 @@ package dev.kaptan.agent.boot;
 import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.simulated.ContainerSimulator;
 import dev.kaptan.agent.volume.NodeLogDirectory;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.cri.CriRuntime;
@@ -54,10 +53,7 @@ final class ContainerRuntimeFactory {
 
     private static CriSettings embedded(AgentProperties properties, Path engine) {
         return EmbeddedEngine.client(
-                engine,
-                properties.nodeName(),
-                logs(properties),
-                Ipv4Cidr.parseSubnet(properties.clusterCidr()));
+                engine, properties.nodeName(), logs(properties), properties.clusterCidr());
     }
 
     private static CriSettings external(AgentProperties properties, Path socket) {

@@ -185,12 +185,7 @@ public final class NodeAgent implements AutoCloseable {
                 plugins.devicePlugins::setCapacity,
                 context.events()::normal,
                 context.events()::warning,
-                // Only simulated Pods get an address of a second family.
-                cidrs ->
-                        runtime.updatePodCidr(
-                                properties.simulated()
-                                        ? String.join(",", cidrs)
-                                        : cidrs.getFirst()),
+                runtime::updatePodCidr,
                 context.clock());
     }
 

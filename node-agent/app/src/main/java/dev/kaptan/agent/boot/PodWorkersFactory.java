@@ -104,7 +104,7 @@ record PodWorkersFactory(
                                         properties.seccompDefault())),
                         hooks,
                         base.events,
-                        properties.address());
+                        properties.addresses());
         var kills =
                 new ContainerKiller(
                         base.pods, base.runtime, hooks, base.events, base.threads, context.clock());
@@ -118,7 +118,7 @@ record PodWorkersFactory(
                 cgroups,
                 base.events,
                 network::rules,
-                properties.address(),
+                properties.addresses(),
                 new SandboxSpecFactory(
                         base.classes, properties.hostPortAddress(), properties.clusterDomain()),
                 context.clock());

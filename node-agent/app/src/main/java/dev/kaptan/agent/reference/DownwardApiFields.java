@@ -35,8 +35,10 @@ public final class DownwardApiFields {
             case "metadata.annotations" -> lines(meta.getAnnotations());
             case "spec.nodeName" -> orEmpty(spec.getNodeName());
             case "spec.serviceAccountName" -> orEmpty(spec.getServiceAccountName());
-            case "status.hostIP", "status.hostIPs" -> addresses.hostIp();
-            case "status.podIP", "status.podIPs" -> orEmpty(addresses.podIp());
+            case "status.hostIP" -> addresses.hostIps().getFirst();
+            case "status.hostIPs" -> String.join(",", addresses.hostIps());
+            case "status.podIP" -> addresses.podIps().stream().findFirst().orElse("");
+            case "status.podIPs" -> String.join(",", addresses.podIps());
             default -> throw PodConfigException.of("unsupported fieldPath: " + path);
         };
     }

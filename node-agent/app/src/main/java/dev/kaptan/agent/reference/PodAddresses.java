@@ -1,10 +1,10 @@
 package dev.kaptan.agent.reference;
 
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * The IP addresses that the downward API exposes to a Pod.
+ * The IP addresses that the downward API exposes to a Pod, the primary ones first.
  *
- * @param podIp the Pod IP, or null until the sandbox has one
+ * @param podIps empty until the sandbox has an address
  */
-public record PodAddresses(String hostIp, @Nullable String podIp) {}
+public record PodAddresses(List<String> hostIps, List<String> podIps) {}

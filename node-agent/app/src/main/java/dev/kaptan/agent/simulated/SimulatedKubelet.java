@@ -51,7 +51,7 @@ public final class SimulatedKubelet {
         runtime =
                 new InMemoryContainerRuntime(
                         context.clock(), this::behavior, ContainerSimulator.NODE);
-        runtime.updatePodCidr(String.join(",", podCidrs));
+        runtime.updatePodCidr(podCidrs);
         var host =
                 new SimulatedPodHost(
                         name,

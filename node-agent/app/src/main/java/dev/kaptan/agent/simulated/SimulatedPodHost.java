@@ -155,7 +155,7 @@ public final class SimulatedPodHost implements PodHost {
     public void ensureImageVolume(Pod pod, Volume volume, BiConsumer<String, String> events) {}
 
     @Override
-    public List<String> writeManagedFiles(Pod pod, @Nullable String ip) {
+    public List<String> writeManagedFiles(Pod pod, List<String> ips) {
         return List.of();
     }
 

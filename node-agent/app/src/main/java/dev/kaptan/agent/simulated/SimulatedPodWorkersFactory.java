@@ -121,7 +121,7 @@ record SimulatedPodWorkersFactory(
                 PodCgroups.NONE,
                 events,
                 () -> PodNetworkRules.NONE,
-                addresses.getFirst(),
+                addresses,
                 new SandboxSpecFactory(
                         new ApiRuntimeClassResolver(context.client()), null, "cluster.local"),
                 context.clock());
@@ -144,6 +144,6 @@ record SimulatedPodWorkersFactory(
                 new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES, true)),
                 hooks,
                 events,
-                addresses.getFirst());
+                addresses);
     }
 }

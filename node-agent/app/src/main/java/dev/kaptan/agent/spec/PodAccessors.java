@@ -141,6 +141,14 @@ public final class PodAccessors {
         return sandbox == null ? null : sandbox.ip();
     }
 
+    /** Like {@link #address}, for all IP families. */
+    public static List<String> addresses(Pod pod, @Nullable Sandbox sandbox, List<String> hostIps) {
+        if (usesHostNetwork(pod)) {
+            return hostIps;
+        }
+        return sandbox == null ? List.of() : sandbox.ips();
+    }
+
     /** Returns whether a ResourceClaim provides an extended resource of the Pod (KEP-5004). */
     public static boolean isProvidedByClaim(Pod pod, String resource) {
         var claim =

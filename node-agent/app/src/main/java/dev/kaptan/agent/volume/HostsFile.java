@@ -5,6 +5,8 @@ import dev.kaptan.agent.container.SandboxSpecFactory;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 
+import java.util.List;
+
 /** Generates a Pod's {@code /etc/hosts}. */
 final class HostsFile {
     private static final String HEADER = "# Kubernetes-managed hosts file.\n";
@@ -12,7 +14,7 @@ final class HostsFile {
 
     private HostsFile() {}
 
-    static String ofPod(Pod pod, String hostname, String ip, String clusterDomain) {
+    static String ofPod(Pod pod, String hostname, List<String> ips, String clusterDomain) {
         var text =
                 new StringBuilder(HEADER)
                         .append("127.0.0.1\tlocalhost\n")
@@ -20,14 +22,10 @@ final class HostsFile {
                         .append("fe00::0\tip6-localnet\n")
                         .append("fe00::0\tip6-mcastprefix\n")
                         .append("fe00::1\tip6-allnodes\n")
-                        .append("fe00::2\tip6-allrouters\n")
-                        .append(ip)
-                        .append('\t');
+                        .append("fe00::2\tip6-allrouters\n");
         var fqdn = SandboxSpecFactory.fqdn(pod, hostname, clusterDomain);
-        if (fqdn != null) {
-            text.append(fqdn).append('\t');
-        }
-        text.append(hostname).append('\n');
+        var names = fqdn == null ? hostname : fqdn + '\t' + hostname;
+        ips.forEach(ip -> text.append(ip).append('\t').append(names).append('\n'));
         return text.append(aliases(pod)).toString();
     }
 

@@ -5,8 +5,6 @@ import dev.kaptan.agent.spec.PodAccessors;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,13 +38,13 @@ public final class KubeletManagedFileWriter {
      * that exceed the resolver's limits.
      *
      * @param hostname the Pod's hostname without its domain
-     * @param ip the Pod IP, or null for Pods on the host network
+     * @param ips the Pod IPs; empty for Pods on the host network
      */
-    public List<String> write(Pod pod, String hostname, @Nullable String ip) {
+    public List<String> write(Pod pod, String hostname, List<String> ips) {
         var uid = PodAccessors.uid(pod);
         try {
             Files.createDirectories(directories.of(uid));
-            writeReadable(directories.hosts(uid), hosts(pod, hostname, ip));
+            writeReadable(directories.hosts(uid), hosts(pod, hostname, ips));
             var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
             var fitting = desired.truncated();
             writeReadable(directories.resolvConf(uid), fitting.text());
@@ -65,10 +63,10 @@ public final class KubeletManagedFileWriter {
         AtomicWriter.setMode(file, 0644);
     }
 
-    private String hosts(Pod pod, String hostname, @Nullable String ip) throws IOException {
-        return PodAccessors.usesHostNetwork(pod) || ip == null
+    private String hosts(Pod pod, String hostname, List<String> ips) throws IOException {
+        return PodAccessors.usesHostNetwork(pod) || ips.isEmpty()
                 ? HostsFile.ofHost(readHost("hosts"), pod)
-                : HostsFile.ofPod(pod, hostname, ip, dns.get().domain());
+                : HostsFile.ofPod(pod, hostname, ips, dns.get().domain());
     }
 
     private String readHost(String name) throws IOException {

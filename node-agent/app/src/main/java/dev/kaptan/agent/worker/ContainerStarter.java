@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -34,7 +35,7 @@ public final class ContainerStarter {
     private final ContainerSpecFactory specs;
     private final LifecycleHookRunner hooks;
     private final PodEventSink events;
-    private final String hostIp;
+    private final List<String> hostIps;
 
     public ContainerStarter(
             ContainerRuntime runtime,
@@ -45,7 +46,7 @@ public final class ContainerStarter {
             ContainerSpecFactory specs,
             LifecycleHookRunner hooks,
             PodEventSink events,
-            String hostIp) {
+            List<String> hostIps) {
         this.runtime = runtime;
         this.host = host;
         this.cgroups = cgroups;
@@ -54,7 +55,7 @@ public final class ContainerStarter {
         this.specs = specs;
         this.hooks = hooks;
         this.events = events;
-        this.hostIp = hostIp;
+        this.hostIps = hostIps;
     }
 
     /**
@@ -95,7 +96,7 @@ public final class ContainerStarter {
             throw failed(pod, container, "RunContainerError", failure.getMessage());
         }
         events.normal(pod, container.name(), "Started", "Container started");
-        var address = PodAccessors.address(pod, sandbox, hostIp);
+        var address = PodAccessors.address(pod, sandbox, hostIps.getFirst());
         if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address))) {
             runtime.stopContainer(id, PodAccessors.gracePeriod(pod));
             throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
@@ -140,7 +141,8 @@ public final class ContainerStarter {
             Sandbox sandbox,
             Image image) {
         try {
-            var addresses = new PodAddresses(hostIp, PodAccessors.address(pod, sandbox, hostIp));
+            var addresses =
+                    new PodAddresses(hostIps, PodAccessors.addresses(pod, sandbox, hostIps));
             var env = environment.of(pod, container, services.variables(pod), addresses);
             var instanceConfig =
                     new ContainerSpecFactory.InstanceConfig(

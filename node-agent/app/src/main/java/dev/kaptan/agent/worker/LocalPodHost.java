@@ -20,8 +20,6 @@ import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,8 +99,8 @@ public record LocalPodHost(
     }
 
     @Override
-    public List<String> writeManagedFiles(Pod pod, @Nullable String ip) {
-        return files.write(pod, SandboxSpecFactory.hostname(pod), ip);
+    public List<String> writeManagedFiles(Pod pod, List<String> ips) {
+        return files.write(pod, SandboxSpecFactory.hostname(pod), ips);
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class PodActionExecutor {
     private final PodDeviceActions devices;
     private final PodEventSink events;
     private final Supplier<PodNetworkRules> network;
-    private final String hostIp;
+    private final List<String> hostIps;
     private final SandboxSpecFactory sandboxes;
     private final InstantSource clock;
 
@@ -51,7 +51,7 @@ public final class PodActionExecutor {
             PodCgroups cgroups,
             PodEventSink events,
             Supplier<PodNetworkRules> network,
-            String hostIp,
+            List<String> hostIps,
             SandboxSpecFactory sandboxes,
             InstantSource clock) {
         this.sandboxes = sandboxes;
@@ -65,7 +65,7 @@ public final class PodActionExecutor {
         this.devices = new PodDeviceActions(host, events);
         this.events = events;
         this.network = network;
-        this.hostIp = hostIp;
+        this.hostIps = hostIps;
         this.clock = clock;
     }
 
@@ -134,7 +134,7 @@ public final class PodActionExecutor {
 
     private @Nullable String address(Pod pod) {
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
-        return PodAccessors.address(pod, sandbox, hostIp);
+        return PodAccessors.address(pod, sandbox, hostIps.getFirst());
     }
 
     /** Sets up the Pod's volumes and devices that are not ready yet. */
@@ -205,8 +205,10 @@ public final class PodActionExecutor {
     }
 
     private void runVolumeAction(Pod pod, BiFunction<Pod, PodAddresses, List<String>> action) {
+        var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
+        var addresses = new PodAddresses(hostIps, PodAccessors.addresses(pod, sandbox, hostIps));
         try {
-            for (var warning : action.apply(pod, new PodAddresses(hostIp, address(pod)))) {
+            for (var warning : action.apply(pod, addresses)) {
                 events.warning(pod, null, "VolumeNotInMemory", warning);
             }
         } catch (VolumeException e) {
@@ -246,7 +248,7 @@ public final class PodActionExecutor {
         recordRestart(observed, name, workerState);
         try {
             sandbox.ips().forEach(address -> requirePolicies(pod, name, address));
-            for (var omission : host.writeManagedFiles(pod, sandbox.ip())) {
+            for (var omission : host.writeManagedFiles(pod, sandbox.ips())) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
             starter.start(pod, container, start, sandbox, target(pod, name, observed));

@@ -84,9 +84,9 @@ public interface PodHost {
     /**
      * Writes the Pod's hosts, resolv.conf and hostname files, and returns warnings about them.
      *
-     * @param ip the Pod IP, or null on the host network
+     * @param ips the Pod IPs; empty on the host network
      */
-    List<String> writeManagedFiles(Pod pod, @Nullable String ip);
+    List<String> writeManagedFiles(Pod pod, List<String> ips);
 
     /**
      * Returns the mounts of a container instance.

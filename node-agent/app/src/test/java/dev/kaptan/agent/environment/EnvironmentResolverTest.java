@@ -57,7 +57,7 @@ class EnvironmentResolverTest {
                         pod,
                         PodContainer.mainContainers(pod).getFirst(),
                         Map.of("FROM_SERVICE", "1"),
-                        new PodAddresses("192.168.0.1", "10.0.0.9"));
+                        new PodAddresses(List.of("192.168.0.1"), List.of("10.0.0.9")));
     }
 
     private static ContainerBuilder with() {

@@ -89,7 +89,7 @@ class UpstreamEnvironmentTest {
                         (owner, selector) -> null);
         var services = ServiceEnvVars.of(pod, configSource.services());
         var container = PodContainer.mainContainers(pod).getFirst();
-        var addresses = new PodAddresses("192.0.2.1", "10.0.0.5");
+        var addresses = new PodAddresses(List.of("192.0.2.1"), List.of("10.0.0.5"));
         if (upstreamCase.expectedMap().get("error") instanceof String error) {
             // The table's fake API names resources in the plural; the kubelet does not.
             assertThatThrownBy(() -> environment.of(pod, container, services, addresses))

@@ -92,7 +92,7 @@ class ImageGarbageCollectorTest {
     }
 
     private void run(Image image) {
-        runtime.updatePodCidr("10.244.0.0/24");
+        runtime.updatePodCidr(List.of("10.244.0.0/24"));
         var identity = PodAccessors.identity(TestPods.pod("Always", TestPods.container("app")));
         var sandbox = runtime.runSandbox(SandboxSpec.plain(identity, 0));
         runtime.createContainer(

@@ -46,7 +46,7 @@ class ProbeManagerTest {
                     Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
 
     private ObservedPod start(Pod pod) {
-        runtime.withImage("busybox:1.36").updatePodCidr("10.244.0.0/24");
+        runtime.withImage("busybox:1.36").updatePodCidr(List.of("10.244.0.0/24"));
         var sandbox = runtime.runSandbox(SandboxSpec.plain(PodAccessors.identity(pod), 0));
         var config =
                 new ContainerSpecFactory.InstanceConfig(

@@ -28,7 +28,7 @@ class EtcFilesTest {
                         .endHostAlias()
                         .endSpec()
                         .build();
-        assertThat(HostsFile.ofPod(pod, "x", "10.0.0.9", "cluster.local"))
+        assertThat(HostsFile.ofPod(pod, "x", List.of("10.0.0.9"), "cluster.local"))
                 .startsWith("# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n")
                 .contains("10.0.0.9\tx.sub.ns.svc.cluster.local\tx\n")
                 .endsWith("# Entries added by HostAliases.\n1.2.3.4\tone\ttwo\n");

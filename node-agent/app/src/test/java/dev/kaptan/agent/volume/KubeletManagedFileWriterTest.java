@@ -46,7 +46,7 @@ class KubeletManagedFileWriterTest {
                         directories,
                         data.resolve("etc"),
                         () -> new ClusterDnsSettings(List.of("10.96.0.10"), "cluster.local"))
-                .write(pod, "web", "10.244.0.2");
+                .write(pod, "web", List.of("10.244.0.2"));
 
         for (var file : files) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

@@ -78,7 +78,7 @@ class PvcVolumePluginTest {
                 new VolumeSetupContext(
                         pod,
                         volume,
-                        new PodAddresses("192.168.0.1", "10.0.0.9"),
+                        new PodAddresses(List.of("192.168.0.1"), List.of("10.0.0.9")),
                         new ConfigMapAndSecretProjector(none, "default"),
                         new ArrayList<>()));
         return plugin.path(pod, volume);

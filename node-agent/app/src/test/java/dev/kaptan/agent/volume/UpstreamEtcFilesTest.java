@@ -39,7 +39,10 @@ class UpstreamEtcFilesTest {
                 PodAccessors.usesHostNetwork(pod)
                         ? HostsFile.ofHost((String) upstreamCase.input().get("hostsFile"), pod)
                         : HostsFile.ofPod(
-                                pod, SandboxSpecFactory.hostname(pod), "10.0.0.5", "cluster.local");
+                                pod,
+                                SandboxSpecFactory.hostname(pod),
+                                List.of("10.0.0.5"),
+                                "cluster.local");
         assertThat(actual).isEqualTo(upstreamCase.expected());
     }
 

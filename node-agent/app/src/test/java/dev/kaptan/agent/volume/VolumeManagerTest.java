@@ -52,7 +52,8 @@ import java.util.List;
 import java.util.Map;
 
 class VolumeManagerTest {
-    private static final PodAddresses ADDRESSES = new PodAddresses("192.168.0.1", "10.0.0.9");
+    private static final PodAddresses ADDRESSES =
+            new PodAddresses(List.of("192.168.0.1"), List.of("10.0.0.9"));
 
     @TempDir Path data;
     private final Map<String, ConfigMap> maps = new HashMap<>();

@@ -2,8 +2,8 @@ package dev.kaptan.runtime.cri;
 
 import dev.kaptan.cri.api.Cri.NetworkConfig;
 import dev.kaptan.cri.api.Cri.UpdateRuntimeConfigRequest;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.address.PodCidrs;
 
 /** Passes the node's Pod CIDR to the engine with UpdateRuntimeConfig. */
 final class CriPodCidrUpdater {
@@ -14,7 +14,7 @@ final class CriPodCidrUpdater {
         this.criClient = criClient;
     }
 
-    void updatePodCidr(Ipv4Cidr podCidr) {
+    void updatePodCidr(PodCidrs podCidr) {
         var config =
                 dev.kaptan.cri.api.Cri.RuntimeConfig.newBuilder()
                         .setNetworkConfig(

@@ -1,12 +1,9 @@
 package dev.kaptan.runtime.cri;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExecResult;
@@ -24,6 +21,7 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.RuntimeCallLimiter;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
 import dev.kaptan.runtime.cri.network.CniNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
@@ -108,14 +106,8 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void updatePodCidr(String podCidr) {
-        Ipv4Cidr range;
-        try {
-            range = Ipv4Cidr.parseSubnet(podCidr);
-        } catch (IllegalArgumentException e) {
-            throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
-        }
-        network.setPodCidr(range);
+    public void updatePodCidr(List<String> podCidrs) {
+        network.setPodCidr(PodCidrs.ofNode(podCidrs));
     }
 
     @Override

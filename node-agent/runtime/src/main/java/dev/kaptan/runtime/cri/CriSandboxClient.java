@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.cri;
 
 import dev.kaptan.cri.api.Cri.ListPodSandboxRequest;
+import dev.kaptan.cri.api.Cri.PodIP;
 import dev.kaptan.cri.api.Cri.PodSandbox;
 import dev.kaptan.cri.api.Cri.PodSandboxFilter;
 import dev.kaptan.cri.api.Cri.PodSandboxState;
@@ -10,6 +11,7 @@ import dev.kaptan.cri.api.Cri.RemovePodSandboxRequest;
 import dev.kaptan.cri.api.Cri.RunPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.StopPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.UserNamespace;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
@@ -94,12 +96,19 @@ final class CriSandboxClient {
         var labels = new RuntimeLabels(found.getLabelsMap());
         boolean running = found.getState() == PodSandboxState.SANDBOX_READY;
         String ip = found.getNetwork().getIp();
+        var secondaryIp =
+                found.getNetwork().getAdditionalIpsList().stream()
+                        .map(PodIP::getIp)
+                        .filter(each -> IpFamily.of(each) != IpFamily.of(ip))
+                        .findFirst()
+                        .orElse(null);
         return new Sandbox(
                 found.getId(),
                 labels.pod(),
                 labels.attempt(),
                 running,
                 running && !ip.isEmpty() ? ip : null,
+                running ? secondaryIp : null,
                 labels.userLabels(),
                 CriTimestamps.instant(found.getCreatedAt()));
     }

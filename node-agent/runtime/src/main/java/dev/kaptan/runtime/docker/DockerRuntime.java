@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
@@ -24,6 +23,7 @@ import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.RuntimeCallLimiter;
 import dev.kaptan.runtime.adapter.UserNamespaceCheck;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.docker.network.DefaultBridgeNetwork;
 import dev.kaptan.runtime.docker.network.DockerBridgeProvisioner;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
@@ -121,13 +121,8 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void updatePodCidr(String podCidr) {
-        try {
-            network.setPodCidr(Ipv4Cidr.parseSubnet(podCidr));
-        } catch (IllegalArgumentException e) {
-            throw ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.NETWORK, String.valueOf(e.getMessage()), e);
-        }
+    public void updatePodCidr(List<String> podCidrs) {
+        network.setPodCidr(PodCidrs.ofNode(podCidrs));
     }
 
     /** Removes the network that nodes share, unless containers use it. */

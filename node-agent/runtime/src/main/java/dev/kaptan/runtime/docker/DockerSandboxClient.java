@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,6 +96,9 @@ final class DockerSandboxClient {
                 labels.attempt(),
                 running,
                 running ? address(found, labels) : null,
+                running && labels.address() != null
+                        ? assigned(found, ContainerNetwork::getGlobalIPv6Address)
+                        : null,
                 labels.userLabels(),
                 DockerContainerStateConverter.created(found));
     }
@@ -104,11 +108,15 @@ final class DockerSandboxClient {
      * that Docker assigned.
      */
     private static @Nullable String address(InspectContainerResponse found, RuntimeLabels labels) {
-        if (labels.address() != null) {
-            return labels.address();
-        }
+        return labels.address() == null
+                ? assigned(found, ContainerNetwork::getIpAddress)
+                : labels.address();
+    }
+
+    private static @Nullable String assigned(
+            InspectContainerResponse found, Function<ContainerNetwork, String> field) {
         return found.getNetworkSettings().getNetworks().values().stream()
-                .map(ContainerNetwork::getIpAddress)
+                .map(field)
                 .filter(address -> address != null && !address.isEmpty())
                 .findFirst()
                 .orElse(null);

@@ -57,6 +57,9 @@ final class DockerSandboxConfigurer {
         if (address != null) {
             command.withIpv4Address(address);
         }
+        if (networkAssignment != null && networkAssignment.ipv6Address() != null) {
+            command.withIpv6Address(networkAssignment.ipv6Address().toString());
+        }
         if (spec.hostname() != null) {
             command.withHostName(spec.hostname());
         }

@@ -2,8 +2,8 @@ package dev.kaptan.runtime.docker;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
 
@@ -61,7 +61,7 @@ public record DockerSettings(
         return new DockerSettings(
                 node,
                 new EngineAddress(dockerHost),
-                new NetworkSettings.SharedNetwork(network, Ipv4Cidr.parseSubnet(clusterCidr)),
+                new NetworkSettings.SharedNetwork(network, PodCidrs.parse(clusterCidr)),
                 LogRotation.kubeletDefaults(),
                 Duration.ofSeconds(60),
                 16,

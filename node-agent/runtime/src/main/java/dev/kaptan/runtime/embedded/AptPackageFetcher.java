@@ -77,6 +77,7 @@ final class AptPackageFetcher {
         unpack(DebianPackageSet.engine(withIptables), target, home);
         if (withIptables) {
             WrapperScriptWriter.write(target.resolve("bin/iptables"), target, home);
+            WrapperScriptWriter.write(target.resolve("bin/ip6tables"), target, home);
         }
     }
 

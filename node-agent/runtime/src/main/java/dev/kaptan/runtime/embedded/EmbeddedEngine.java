@@ -3,6 +3,7 @@ package dev.kaptan.runtime.embedded;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
@@ -133,15 +134,16 @@ public final class EmbeddedEngine {
      * Returns the CRI settings with which a node uses the engine.
      *
      * @param logs the directory for the node's container logs
+     * @param podRanges the cluster's Pod CIDR, or one of each IP family with a comma between them
      */
-    public static CriSettings client(Path directory, String node, Path logs, Ipv4Cidr podRange) {
+    public static CriSettings client(Path directory, String node, Path logs, String podRanges) {
         var files = new EngineDirectoryLayout(directory);
         var network =
                 new CniSettings.Bridge(
                         files.network(node),
                         files.addresses(),
                         files.bridge(),
-                        podRange,
+                        PodCidrs.parse(podRanges),
                         files.iptables());
         return CriSettings.of(node, files.socket(), node, logs, network).withCgroup(files.cgroup());
     }
@@ -199,6 +201,7 @@ public final class EmbeddedEngine {
         }
         new RegistryHostsWriter(settings.registries()).write(files.registries());
         link(files.iptables(), engineBinaries.iptables());
+        link(files.ip6tables(), engineBinaries.iptables().resolveSibling("ip6tables"));
         link(files.ctr(), engineBinaries.ctr());
         linkCniPlugins(engineBinaries.plugins());
     }

@@ -128,6 +128,10 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("iptables");
     }
 
+    Path ip6tables() {
+        return directory.resolve("ip6tables");
+    }
+
     /** Returns the parent cgroup of all containers, which is unique to this engine. */
     String cgroup() {
         return bridge();

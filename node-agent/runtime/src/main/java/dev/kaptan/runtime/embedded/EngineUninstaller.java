@@ -81,10 +81,12 @@ record EngineUninstaller(EngineDirectoryLayout files) {
                 children(files.root().resolve("io.containerd.grpc.v1.cri/sandboxes")).stream()
                         .map(directory -> directory.getFileName().toString())
                         .toList();
-        if (Files.exists(files.iptables())) {
-            var rules = new IptablesCleaner(files.iptables());
-            rules.removeDevice(files.bridge());
-            rules.removePorts(sandboxes);
+        for (var program : List.of(files.iptables(), files.ip6tables())) {
+            if (Files.exists(program)) {
+                var rules = new IptablesCleaner(program);
+                rules.removeDevice(files.bridge());
+                rules.removePorts(sandboxes);
+            }
         }
         BridgeDevice.remove(files.bridge());
         removeCniCache(sandboxes);

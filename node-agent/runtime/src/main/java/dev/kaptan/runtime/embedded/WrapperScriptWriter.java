@@ -37,7 +37,7 @@ final class WrapperScriptWriter {
         var name = script.getFileName().toString();
         // For iptables, run the multi-call binary directly: an unpacked package has no "iptables"
         // symlink.
-        boolean multiCall = name.equals(DebianPackageSet.IPTABLES);
+        boolean multiCall = name.matches("ip6?tables");
         var file = multiCall ? "xtables-nft-multi" : name;
         var program =
                 Stream.of("usr/sbin/", "usr/bin/", "sbin/", "bin/")

@@ -1,7 +1,9 @@
 package dev.kaptan.runtime.host;
 
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.Ipv6Ranges;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,10 @@ import java.util.stream.Stream;
  * @param routes the destinations of the host's routes; a range may lie inside a wider one, such as
  *     a VPN's
  * @param reserved what no range may overlap, such as the host's addresses
+ * @param ipv6Routes what the derived IPv6 ranges may not contain; empty for an IPv4 cluster
  */
-public record HostNetworks(List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved) {
+public record HostNetworks(
+        List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved, List<IpPrefix> ipv6Routes) {
 
     /** The Pod CIDRs to try. Docker takes its networks from the lower end of 172.16.0.0/12. */
     public static final List<Ipv4Cidr> POD_CANDIDATES =
@@ -41,6 +45,11 @@ public record HostNetworks(List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved) {
     public HostNetworks {
         routes = List.copyOf(routes);
         reserved = List.copyOf(reserved);
+        ipv6Routes = List.copyOf(ipv6Routes);
+    }
+
+    public HostNetworks(List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved) {
+        this(routes, reserved, List.of());
     }
 
     public static HostNetworks read() throws IOException {
@@ -60,7 +69,8 @@ public record HostNetworks(List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved) {
     }
 
     public HostNetworks reserving(List<Ipv4Cidr> more) {
-        return new HostNetworks(routes, Stream.concat(reserved.stream(), more.stream()).toList());
+        return new HostNetworks(
+                routes, Stream.concat(reserved.stream(), more.stream()).toList(), ipv6Routes);
     }
 
     /** Returns the candidates that overlap nothing, and then those inside a wider route. */
@@ -74,10 +84,16 @@ public record HostNetworks(List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved) {
     }
 
     /** Returns a network or address that the range cannot coexist with, or null. */
-    public @Nullable Ipv4Cidr conflict(Ipv4Cidr range) {
-        return Stream.concat(
+    public @Nullable String conflict(Ipv4Cidr range) {
+        // The upper half may be a load balancer range, whose IPv6 range is not adjacent.
+        var derived =
+                Stream.of(range, new Ipv4Cidr(range.last(), range.prefix() + 1))
+                        .map(Ipv6Ranges::ofPods);
+        return Stream.of(
                         routes.stream().filter(range::contains),
-                        reserved.stream().filter(range::overlaps))
+                        reserved.stream().filter(range::overlaps),
+                        derived.flatMap(each -> ipv6Routes.stream().filter(each::contains)))
+                .flatMap(found -> found.map(Object::toString))
                 .findFirst()
                 .orElse(null);
     }

@@ -31,6 +31,7 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.UserNamespaceCheck;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import org.jspecify.annotations.Nullable;
 
@@ -151,12 +152,8 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void updatePodCidr(String podCidr) {
-        try {
-            sandboxes.setPodCidrs(podCidr);
-        } catch (IllegalArgumentException e) {
-            throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
-        }
+    public void updatePodCidr(List<String> podCidrs) {
+        sandboxes.setPodCidrs(PodCidrs.ofNode(podCidrs));
     }
 
     @Override

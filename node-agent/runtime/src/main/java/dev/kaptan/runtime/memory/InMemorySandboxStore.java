@@ -11,6 +11,7 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.address.AddressPool;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /** Stores simulated sandboxes, whose addresses are not routable. */
 final class InMemorySandboxStore {
@@ -32,18 +33,10 @@ final class InMemorySandboxStore {
     private final Map<String, Ipv4Address> leases = new ConcurrentHashMap<>();
     private volatile List<IpPrefix> ranges = List.of();
 
-    /**
-     * A sandbox has the same offset in each range, so one pool serves all families.
-     *
-     * @param podCidrs one range, or one of each family with a comma between them
-     */
-    void setPodCidrs(String podCidrs) {
-        var ipv4 =
-                Stream.of(podCidrs.split(","))
-                        .filter(each -> IpFamily.of(each) == IpFamily.IPV4)
-                        .findFirst();
-        var range = Ipv4Cidr.parseSubnet(ipv4.orElse("0.0.0.0/24"));
-        ranges = IpPrefix.parseOnePerFamily(podCidrs);
+    /** A sandbox has the same offset in each range, so one pool serves all families. */
+    void setPodCidrs(PodCidrs podCidrs) {
+        var range = Ipv4Cidr.parse(Objects.toString(podCidrs.of(IpFamily.IPV4), "0.0.0.0/24"));
+        ranges = podCidrs.ranges();
         pool.updateAndGet(now ->
                 now != null && now.range().equals(range) ? now : AddressPool.of(range, Set.of()));
     }

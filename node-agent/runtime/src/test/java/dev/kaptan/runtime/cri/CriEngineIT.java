@@ -53,7 +53,7 @@ class CriEngineIT {
     @BeforeEach
     void open() {
         runtime = containerd.node("a").open();
-        runtime.updatePodCidr(containerd.node("a").podCidr());
+        runtime.updatePodCidr(List.of(containerd.node("a").podCidr()));
     }
 
     @AfterEach

@@ -10,6 +10,7 @@ import dev.kaptan.runtime.TestSpecs;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Tests an external containerd that uses the systemd cgroup driver. It needs systemd and cgroup v2,
@@ -26,7 +27,7 @@ class CriSystemdDriverCheck {
             containerd.restartWithSystemdDriver();
             try (var node = containerd.node("a");
                     var runtime = CriRuntime.connect(external)) {
-                runtime.updatePodCidr(node.podCidr());
+                runtime.updatePodCidr(List.of(node.podCidr()));
                 var pod = TestSpecs.pod("sliced");
                 var spec =
                         TestSpecs.container(

@@ -45,7 +45,7 @@ final class PodStartBenchmark {
     private static long millis(NodeUnderTest node) throws Exception {
         try (ContainerRuntime runtime = node.open();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            runtime.updatePodCidr(node.podCidr());
+            runtime.updatePodCidr(List.of(node.podCidr()));
             var starts = new ArrayList<Callable<String>>();
             for (int i = 0; i < PODS; i++) {
                 var spec = SandboxSpec.plain(TestSpecs.pod("measured-" + i), 0);

@@ -105,7 +105,7 @@ final class TestContainerd implements AutoCloseable {
 
     CriSettings settings(String node) {
         return EmbeddedEngine.client(
-                directory.resolve("e"), node, directory.resolve("logs"), podRange);
+                directory.resolve("e"), node, directory.resolve("logs"), podRange.toString());
     }
 
     /** Returns one of the two nodes. */

@@ -120,7 +120,7 @@ class UserNamespaceIT {
     private static ContainerRuntime open(String name) {
         var node = containerd.node(name);
         var runtime = node.open();
-        runtime.updatePodCidr(node.podCidr());
+        runtime.updatePodCidr(List.of(node.podCidr()));
         return runtime;
     }
 

@@ -37,7 +37,7 @@ class DockerContainerClientIT {
     void open() {
         node = DockerTestNode.create();
         runtime = node.open();
-        runtime.updatePodCidr(node.podCidr(0));
+        runtime.updatePodCidr(List.of(node.podCidr(0)));
         image = runtime.image(TestSpecs.BUSYBOX);
     }
 

@@ -71,7 +71,7 @@ class DockerImageClientIT {
     void aContainerOfAPulledImageReportsTheRepositoryDigest() {
         String reference = registry.reference("private/thing:1");
         Image image = runtime.pullImage(reference, credentials(LocalRegistry.PASSWORD));
-        runtime.updatePodCidr(node.podCidr(0));
+        runtime.updatePodCidr(List.of(node.podCidr(0)));
         var pod = TestSpecs.pod("pulled");
         String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
         String id =

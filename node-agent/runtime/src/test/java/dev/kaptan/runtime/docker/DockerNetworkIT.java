@@ -47,7 +47,7 @@ class DockerNetworkIT {
 
     @Test
     void reusesAddressesOnlyAfterTheirSandboxesAreGone() {
-        runtime.updatePodCidr(node.podCidr(0).replace("/24", "/29"));
+        runtime.updatePodCidr(List.of(node.podCidr(0).replace("/24", "/29")));
         List<String> ids = new ArrayList<>();
         Set<String> addresses = new HashSet<>();
         for (int i = 0; i < 5; i++) {
@@ -69,11 +69,11 @@ class DockerNetworkIT {
 
     @Test
     void skipsAddressesOfOtherContainersOnTheNetwork() {
-        runtime.updatePodCidr(node.podCidr(0));
+        runtime.updatePodCidr(List.of(node.podCidr(0)));
         runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("mine"), 0));
         try (var anonymous =
                 DockerRuntime.of(node.settings(node.name() + "-b", DockerTestNode.DOCKER_HOST))) {
-            anonymous.updatePodCidr(node.podCidr(0));
+            anonymous.updatePodCidr(List.of(node.podCidr(0)));
             for (int i = 0; i < 3; i++) {
                 anonymous.runSandbox(SandboxSpec.plain(TestSpecs.pod("stranger-" + i), 0));
             }
@@ -86,7 +86,7 @@ class DockerNetworkIT {
 
     @Test
     void removesTheNetworkOnceNoContainerUsesIt() {
-        runtime.updatePodCidr(node.podCidr(0));
+        runtime.updatePodCidr(List.of(node.podCidr(0)));
         String sandbox = runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("last"), 0));
         runtime.removeNetwork();
         assertThat(networks()).hasSize(1);
@@ -111,20 +111,20 @@ class DockerNetworkIT {
     @Test
     void rejectsANetworkWithOtherSettings() {
         createNetwork(node.name(), node.clusterCidr().replace("/20", "/21"));
-        runtime.updatePodCidr(node.podCidr(0));
+        runtime.updatePodCidr(List.of(node.podCidr(0)));
         assertNetworkFailure("exists with driver bridge and subnet");
     }
 
     @Test
     void reportsThatItsSubnetBelongsToAnotherNetwork() {
         createNetwork(node.name() + "-other", node.clusterCidr());
-        runtime.updatePodCidr(node.podCidr(0));
+        runtime.updatePodCidr(List.of(node.podCidr(0)));
         assertNetworkFailure("another network may have these addresses");
     }
 
     @Test
     void rejectsAPodCidrOutsideTheNetwork() {
-        assertThatThrownBy(() -> runtime.updatePodCidr("192.0.2.0/24"))
+        assertThatThrownBy(() -> runtime.updatePodCidr(List.of("192.0.2.0/24")))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("is not a part of " + node.clusterCidr());
     }
@@ -133,12 +133,12 @@ class DockerNetworkIT {
     void usesTheDefaultBridgeOfADedicatedEngine() throws InterruptedException {
         var bridge = node.engine.commands().inspectNetworkCmd().withNetworkId("bridge").exec();
         try (var own = DockerRuntime.of(node.onOwnBridge())) {
-            own.updatePodCidr("192.0.2.0/24");
+            own.updatePodCidr(List.of("192.0.2.0/24"));
             var spec = SandboxSpec.plain(TestSpecs.pod("own"), 0);
             assertThatThrownBy(() -> own.runSandbox(spec))
                     .isInstanceOf(ContainerRuntimeException.class)
                     .hasMessageContaining("start the engine with --bip=192.0.2.1/24");
-            own.updatePodCidr(bridge.getIpam().getConfig().getFirst().getSubnet());
+            own.updatePodCidr(List.of(bridge.getIpam().getConfig().getFirst().getSubnet()));
             TestServers.start(own, spec, TestServers.WEB);
             String address = own.sandboxes().getFirst().ip();
             Polling.await("host reaches pod", TIMEOUT)

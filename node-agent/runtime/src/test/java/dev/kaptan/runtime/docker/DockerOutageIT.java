@@ -31,7 +31,7 @@ class DockerOutageIT {
                 var proxy = new EngineProxy(directory.resolve("s"), DockerTestNode.DOCKER_HOST);
                 var runtime = DockerRuntime.of(node.settings(node.name(), proxy.dockerHost()))) {
             List<String> hints = new CopyOnWriteArrayList<>();
-            runtime.updatePodCidr(node.podCidr(0));
+            runtime.updatePodCidr(List.of(node.podCidr(0)));
             try (var subscription = runtime.onChange(hints::add)) {
                 assertThat(subscription).isNotNull();
                 String id = start(runtime);

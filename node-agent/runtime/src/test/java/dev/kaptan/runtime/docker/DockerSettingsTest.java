@@ -3,8 +3,8 @@ package dev.kaptan.runtime.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
 
@@ -24,7 +24,7 @@ class DockerSettingsTest {
                                 "node-1",
                                 new EngineAddress(SOCKET),
                                 new NetworkSettings.SharedNetwork(
-                                        "kaptan", Ipv4Cidr.parseSubnet("10.244.0.0/16")),
+                                        "kaptan", PodCidrs.parse("10.244.0.0/16")),
                                 new LogRotation("10m", 5),
                                 Duration.ofSeconds(60),
                                 16,

@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.NodeUnderTest;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
 import dev.kaptan.runtime.http.EngineAddress;
 
@@ -63,7 +63,7 @@ public final class DockerTestNode implements NodeUnderTest {
         return new DockerSettings(
                 nodeName,
                 new EngineAddress(dockerHost),
-                new NetworkSettings.SharedNetwork(name, Ipv4Cidr.parseSubnet(clusterCidr())),
+                new NetworkSettings.SharedNetwork(name, PodCidrs.parse(clusterCidr())),
                 LogRotation.kubeletDefaults(),
                 Duration.ofSeconds(60),
                 8,

@@ -111,9 +111,9 @@ class EmbeddedEngineIT {
         engine.start(line -> {});
         var range = EmbeddedEngine.podRange(engineDirectory());
         var logs = directory.resolve("logs");
-        var client = EmbeddedEngine.client(engineDirectory(), "node-1", logs, range);
+        var client = EmbeddedEngine.client(engineDirectory(), "node-1", logs, range.toString());
         try (var runtime = CriRuntime.connect(client)) {
-            runtime.updatePodCidr(range.first() + "/24");
+            runtime.updatePodCidr(List.of(range.first() + "/24"));
             var pod = TestSpecs.pod("hello");
             var sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
             // built in, so no registry is needed

@@ -58,7 +58,7 @@ class ScriptedLifetimeTest {
 
     private static String start(InMemoryContainerRuntime runtime) {
         var pod = TestSpecs.pod("scripted");
-        runtime.updatePodCidr("10.244.0.0/24");
+        runtime.updatePodCidr(List.of("10.244.0.0/24"));
         String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
         var spec = TestSpecs.container(pod, runtime.image(TestSpecs.BUSYBOX), List.of("any"));
         String id = runtime.createContainer(sandbox, spec);

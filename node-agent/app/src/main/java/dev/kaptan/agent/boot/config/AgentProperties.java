@@ -18,8 +18,8 @@ import java.util.Map;
  *
  * @param nodeName name that the node registers with; a lower-case DNS name
  * @param nodeAddress address at which Pods and other clients reach the node; defaults to the
- *     address of {@code listen}. A simulated node may have one of each IP family, with a comma
- *     between them
+ *     address of {@code listen}. A dual-stack node has one of each IP family, with a comma between
+ *     them
  * @param dataDir directory for Pod volumes and files; must be visible to the container engine at
  *     the same path
  * @param dockerHost Docker endpoint: {@code unix:///path} or {@code tcp://host:port}
@@ -32,7 +32,8 @@ import java.util.Map;
  * @param listen host and port of the kubelet API
  * @param allowedClients common names of the client certificates that may use the API
  * @param network name of the bridge shared by the Pods of all nodes on this engine
- * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet
+ * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet; or one of each IP
+ *     family, with a comma between them
  * @param nodeLabels labels in addition to the well-known ones
  * @param maxPods maximum number of Pods on the node
  * @param nodesOnEngine number of nodes that share the engine; the host's resources are divided
@@ -132,10 +133,7 @@ public record AgentProperties(
                 "reserved-memory",
                 reservedMemory == null || !reservedMemory.isNegative(),
                 "a size, such as 2GB");
-        require(
-                "node-address",
-                simulated || nodeAddress == null || !nodeAddress.contains(","),
-                "one address");
+
         require("pod-pids-limit", podPidsLimit >= 0, "a positive number, or 0 for no limit");
         require("max-pods", maxPods > 0, "a positive number");
         require("nodes-on-engine", nodesOnEngine > 0, "a positive number");

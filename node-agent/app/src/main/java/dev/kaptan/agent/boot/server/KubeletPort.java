@@ -1,7 +1,7 @@
 package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -45,7 +45,8 @@ final class KubeletPort {
      * Returns the Pod bridge address if the agent otherwise listens only on loopback; else null.
      */
     static @Nullable String bridgeAddress(AgentProperties properties) {
-        var bridge = Ipv4Cidr.parseSubnet(properties.clusterCidr()).gateway().toString();
+        var bridge =
+                IpPrefix.parseOnePerFamily(properties.clusterCidr()).getFirst().at(1).toString();
         return address(properties).isLoopbackAddress() && properties.address().equals(bridge)
                 ? bridge
                 : null;

@@ -131,7 +131,7 @@ class ContainerResolverTest {
         var runtime =
                 new InMemoryContainerRuntime(
                         Clock.systemUTC(), spec -> SimulatedBehavior.exits(1, Duration.ZERO));
-        runtime.withImage("busybox:1.36").updatePodCidr("10.244.0.0/24");
+        runtime.withImage("busybox:1.36").updatePodCidr(List.of("10.244.0.0/24"));
         var identity = PodAccessors.identity(pod);
         var sandbox = runtime.runSandbox(SandboxSpec.plain(identity, 0));
         var specs =

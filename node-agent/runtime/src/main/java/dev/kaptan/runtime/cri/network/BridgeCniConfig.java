@@ -5,7 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.runtime.address.PodCidrs;
+
+import java.util.List;
+import java.util.Objects;
 
 /** Generates the bridge's CNI network configuration list (CNI specification 1.0, section 1). */
 final class BridgeCniConfig {
@@ -18,7 +23,20 @@ final class BridgeCniConfig {
      * Returns the configuration. It enables hairpin mode, so that a Pod can reach itself through a
      * Service, and omits masquerading, which costs a dozen iptables calls per sandbox.
      */
-    static String text(String node, CniSettings.Bridge settings, Ipv4Cidr podCidr) {
+    static String text(String node, CniSettings.Bridge settings, PodCidrs podCidr) {
+        var ranges = JSON.createArrayNode();
+        var routes = JSON.createArrayNode();
+        for (var own : podCidr.ranges()) {
+            var subnet = Objects.requireNonNull(settings.clusterCidr().of(own.family()));
+            long size = 1L << Math.min(own.address().bits() - own.prefix(), Integer.SIZE);
+            ranges.addArray()
+                    .addObject()
+                    .put("subnet", subnet.toString())
+                    .put("gateway", subnet.at(1).toString())
+                    .put("rangeStart", own.at(2).toString())
+                    .put("rangeEnd", own.at(size - 2).toString());
+            routes(subnet).forEach(each -> routes.addObject().put("dst", each));
+        }
         return """
         {
           "cniVersion": "0.4.0",
@@ -32,13 +50,8 @@ final class BridgeCniConfig {
               "ipam": {
                 "type": "host-local",
                 "dataDir": %s,
-                "ranges": [[{
-                  "subnet": "%s",
-                  "gateway": "%s",
-                  "rangeStart": "%s",
-                  "rangeEnd": "%s"
-                }]],
-                "routes": [{"dst": "0.0.0.0/0"}]
+                "ranges": %s,
+                "routes": %s
               }
             },
             {
@@ -52,10 +65,23 @@ final class BridgeCniConfig {
                         quoted("kaptan-" + node),
                         settings.bridge(),
                         quoted(settings.addressDirectory().toString()),
-                        settings.clusterCidr(),
-                        settings.clusterCidr().gateway(),
-                        podCidr.first().plus(2),
-                        podCidr.first().plus(podCidr.size() - 2));
+                        ranges,
+                        routes);
+    }
+
+    /**
+     * Returns the destinations that a Pod sends to the gateway. IPv6 has nothing like proxy ARP for
+     * the Pods of other hosts, so two halves override the subnet's on-link route. The gateway's
+     * half is last, because a new route's gateway must be on-link.
+     */
+    private static List<String> routes(IpPrefix subnet) {
+        int half = subnet.prefix() + 1;
+        return subnet.family() == IpFamily.IPV4
+                ? List.of("0.0.0.0/0")
+                : List.of(
+                        "::/0",
+                        subnet.subnet(half, 1).toString(),
+                        subnet.subnet(half, 0).toString());
     }
 
     /**

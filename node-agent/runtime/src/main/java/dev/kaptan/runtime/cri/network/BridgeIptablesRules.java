@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri.network;
 
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.adapter.ProcessResult;
 
 import org.slf4j.Logger;
@@ -13,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Maintains the host's iptables rules for Pod traffic. They accept traffic that a Docker engine on
- * the same host would drop, and masquerade outgoing packets.
+ * Maintains the host's iptables rules for the Pod traffic of one IP family. They accept traffic
+ * that a Docker engine on the same host would drop, and masquerade outgoing packets.
  */
 final class BridgeIptablesRules {
 
@@ -34,9 +35,13 @@ final class BridgeIptablesRules {
     private final List<IptablesRule> rules;
     private final AtomicLong nextCheck = new AtomicLong(System.nanoTime());
 
-    BridgeIptablesRules(CniSettings.Bridge settings) {
+    BridgeIptablesRules(CniSettings.Bridge settings, IpPrefix subnet) {
         var bridge = settings.bridge();
-        this.iptables = settings.iptables();
+        this.iptables =
+                subnet.family()
+                        .select(
+                                settings.iptables(),
+                                settings.iptables().resolveSibling("ip6tables"));
         this.rules =
                 List.of(
                         rule("filter", "FORWARD", "-i", bridge, "-j", "ACCEPT"),
@@ -45,7 +50,7 @@ final class BridgeIptablesRules {
                                 "nat",
                                 "POSTROUTING",
                                 "-s",
-                                settings.clusterCidr().toString(),
+                                subnet.toString(),
                                 "!",
                                 "-o",
                                 bridge,

@@ -1,11 +1,13 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.address.PodCidrs;
+import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -29,28 +32,34 @@ public final class CniBridgeNetwork implements CniNetwork {
 
     private final String node;
     private final CniSettings.Bridge settings;
-    private final BridgeIptablesRules rules;
-    private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
+    private final List<BridgeIptablesRules> rules;
+    private final AtomicReference<@Nullable PodCidrs> range = new AtomicReference<>();
 
     public CniBridgeNetwork(String node, CniSettings.Bridge settings) {
         this.node = node;
         this.settings = settings;
-        this.rules = new BridgeIptablesRules(settings);
+        this.rules =
+                settings.clusterCidr().ranges().stream()
+                        .map(subnet -> new BridgeIptablesRules(settings, subnet))
+                        .toList();
     }
 
     @Override
-    public void setPodCidr(Ipv4Cidr podCidr) {
+    public void setPodCidr(PodCidrs podCidr) {
         if (!settings.clusterCidr().contains(podCidr)) {
             throw networkFailure(
                     "the node's range %s is not a part of %s, the subnet of bridge %s"
                             .formatted(podCidr, settings.clusterCidr(), settings.bridge()));
         }
         if (!podCidr.equals(range.get())) {
+            if (podCidr.of(IpFamily.IPV6) != null) {
+                HostIpv6.CURRENT.keepRouterAdvertisements();
+            }
             configure(podCidr);
             range.set(podCidr);
         }
         ensureBridge();
-        rules.ensurePeriodically();
+        rules.forEach(BridgeIptablesRules::ensurePeriodically);
     }
 
     /**
@@ -60,13 +69,13 @@ public final class CniBridgeNetwork implements CniNetwork {
     private void ensureBridge() {
         String name = settings.bridge();
         if (!Files.exists(Path.of("/sys/class/net", name))
-                && !BridgeDevice.create(name, settings.clusterCidr())) {
+                && !BridgeDevice.create(name, settings.clusterCidr().ranges())) {
             LOG.debug("Bridge {} is left for the CNI plugin to create", name);
         }
     }
 
     /** Writes the node's CNI configuration, and keeps the plugins that add-ons have added to it. */
-    private void configure(Ipv4Cidr podCidr) {
+    private void configure(PodCidrs podCidr) {
         Path file = settings.configDirectory().resolve(CONFIG_FILE);
         try {
             String existing = Files.exists(file) ? read(file) : "";
@@ -117,17 +126,19 @@ public final class CniBridgeNetwork implements CniNetwork {
         if (range.get() == null) {
             throw networkFailure("the node has no pod CIDR yet");
         }
-        if (!spec.hostPorts().isEmpty() && !rules.canMapPorts()) {
+        if (!spec.hostPorts().isEmpty()
+                && !rules.stream().allMatch(BridgeIptablesRules::canMapPorts)) {
             throw networkFailure("host ports require the iptables command on this host");
         }
         requireBridgeInUse();
-        rules.ensurePeriodically();
+        rules.forEach(BridgeIptablesRules::ensurePeriodically);
     }
 
     @Override
     public boolean isCurrent(String address) {
-        Ipv4Cidr now = range.get();
-        return now != null && now.contains(Ipv4Address.parse(address));
+        PodCidrs now = range.get();
+        return now != null
+                && now.ranges().stream().anyMatch(each -> each.contains(IpAddress.parse(address)));
     }
 
     private static ContainerRuntimeException networkFailure(String message) {

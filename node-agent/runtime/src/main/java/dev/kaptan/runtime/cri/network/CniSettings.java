@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import java.nio.file.Path;
 
@@ -17,14 +17,15 @@ public sealed interface CniSettings {
      *     this node
      * @param addressDirectory the directory that records the addresses in use
      * @param bridge the name of the host interface
-     * @param clusterCidr the bridge's subnet; its first address is the host's
-     * @param iptables the iptables program; a bare name is looked up on the {@code PATH}
+     * @param clusterCidr the bridge's subnets; the first address of each is the host's
+     * @param iptables the iptables program; a bare name is looked up on the {@code PATH}. ip6tables
+     *     is beside it
      */
     record Bridge(
             Path configDirectory,
             Path addressDirectory,
             String bridge,
-            Ipv4Cidr clusterCidr,
+            PodCidrs clusterCidr,
             Path iptables)
             implements CniSettings {
 

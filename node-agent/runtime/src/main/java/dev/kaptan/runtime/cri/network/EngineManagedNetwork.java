@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 public final class EngineManagedNetwork implements CniNetwork {
 
-    private final Consumer<Ipv4Cidr> updateEngine;
+    private final Consumer<PodCidrs> updateEngine;
     private final AtomicReference<Object> lastSent = new AtomicReference<>(new Object());
 
     /**
@@ -21,12 +21,12 @@ public final class EngineManagedNetwork implements CniNetwork {
      * @param updateEngine passes the Pod CIDR to the engine, which may use it in a CNI
      *     configuration template
      */
-    public EngineManagedNetwork(Consumer<Ipv4Cidr> updateEngine) {
+    public EngineManagedNetwork(Consumer<PodCidrs> updateEngine) {
         this.updateEngine = updateEngine;
     }
 
     @Override
-    public void setPodCidr(Ipv4Cidr podCidr) {
+    public void setPodCidr(PodCidrs podCidr) {
         if (!podCidr.equals(lastSent.get())) {
             updateEngine.accept(podCidr);
             lastSent.set(podCidr);

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Network;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,8 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void setPodCidr(Ipv4Cidr podCidr) {
+    public void setPodCidr(PodCidrs podCidrs) {
+        var podCidr = podCidrs.requireIpv4();
         if (!podCidr.equals(range.getAndSet(podCidr))) {
             checked.set(false);
         }
@@ -47,18 +49,22 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
             check(podCidr);
             checked.set(true);
         }
-        return new NetworkAssignment(NAME, null);
+        return new NetworkAssignment(NAME, null, null);
     }
 
     private void check(Ipv4Cidr podCidr) {
         Network bridge = engine.inspectNetworkCmd().withNetworkId(NAME).exec();
-        String subnet = DockerBridgeProvisioner.subnet(bridge);
-        if (!podCidr.toString().equals(subnet)) {
+        var subnets = DockerBridgeProvisioner.subnets(bridge);
+        if (!subnets.contains(podCidr.toString())) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.NETWORK,
                     ("the engine's default bridge has subnet %s, but the node's range is %s: start"
                                     + " the engine with --bip=%s/%d, or use a shared network")
-                            .formatted(subnet, podCidr, podCidr.gateway(), podCidr.prefix()));
+                            .formatted(
+                                    String.join(",", subnets),
+                                    podCidr,
+                                    podCidr.gateway(),
+                                    podCidr.prefix()));
         }
     }
 

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network;
 
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.http.DockerErrorMessages;
@@ -14,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -140,36 +142,44 @@ public final class DockerBridgeProvisioner {
 
     private void create(NetworkSettings.SharedNetwork desired) {
         var config =
-                new Network.Ipam.Config()
-                        .withSubnet(desired.clusterCidr().toString())
-                        .withGateway(desired.clusterCidr().gateway().toString());
+                desired.clusterCidr().ranges().stream()
+                        .map(subnet ->
+                                new Network.Ipam.Config()
+                                        .withSubnet(subnet.toString())
+                                        .withGateway(subnet.at(1).toString()))
+                        .toList();
         engine.createNetworkCmd()
                 .withName(desired.name())
                 .withDriver("bridge")
                 .withCheckDuplicate(true)
+                .withEnableIpv6(config.size() > 1)
                 .withIpam(new Network.Ipam().withConfig(config))
                 .withLabels(Map.of(LABEL, desired.name()))
                 .exec();
     }
 
     private static void check(NetworkSettings.SharedNetwork desired, Network found) {
-        String subnet = subnet(found);
+        var subnets = subnets(found);
         if (!"bridge".equals(found.getDriver())
-                || !desired.clusterCidr().toString().equals(subnet)) {
+                || !desired.clusterCidr().ranges().stream()
+                        .map(IpPrefix::toString)
+                        .allMatch(subnets::contains)) {
             throw failure(
                     ("network %s exists with driver %s and subnet %s, but pods need driver bridge"
                                     + " and subnet %s: remove it, or name another network")
                             .formatted(
                                     desired.name(),
                                     found.getDriver(),
-                                    subnet,
+                                    String.join(",", subnets),
                                     desired.clusterCidr()));
         }
     }
 
-    static @Nullable String subnet(Network network) {
+    static List<String> subnets(Network network) {
         var configs = network.getIpam().getConfig();
-        return configs == null || configs.isEmpty() ? null : configs.getFirst().getSubnet();
+        return configs == null
+                ? List.of()
+                : configs.stream().map(Network.Ipam.Config::getSubnet).toList();
     }
 
     private static ContainerRuntimeException failure(String message) {

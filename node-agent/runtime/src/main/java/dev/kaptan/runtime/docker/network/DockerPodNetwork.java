@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.docker.network;
 
 import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.address.PodCidrs;
 
 /** The Docker network of sandboxes without host networking. */
 public interface DockerPodNetwork {
 
     /** Sets the node's Pod CIDR; throws if it does not fit this network. */
-    void setPodCidr(Ipv4Cidr podCidr);
+    void setPodCidr(PodCidrs podCidr);
 
     /** Reserves the network and IP address for a new sandbox, creating the network if necessary. */
     NetworkAssignment reserve();

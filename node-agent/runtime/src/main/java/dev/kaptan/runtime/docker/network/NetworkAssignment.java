@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.Ipv4Address;
 
 import org.jspecify.annotations.Nullable;
@@ -8,5 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The network and address for a new sandbox.
  *
  * @param address null if the engine assigns one
+ * @param ipv6Address null unless the node is dual-stack
  */
-public record NetworkAssignment(String networkName, @Nullable Ipv4Address address) {}
+public record NetworkAssignment(
+        String networkName, @Nullable Ipv4Address address, @Nullable IpAddress ipv6Address) {}

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.address.PodCidrs;
 
 /** Selects the Docker network that Pods use. */
 public sealed interface NetworkSettings {
@@ -12,7 +12,7 @@ public sealed interface NetworkSettings {
      * @param clusterCidr its subnet, of which every node has a part; its first address is the
      *     host's
      */
-    record SharedNetwork(String name, Ipv4Cidr clusterCidr) implements NetworkSettings {
+    record SharedNetwork(String name, PodCidrs clusterCidr) implements NetworkSettings {
 
         public SharedNetwork {
             if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]*")) {

@@ -1,9 +1,12 @@
 package dev.kaptan.runtime.docker.network;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.AddressPool;
+import dev.kaptan.runtime.address.PodCidrs;
+import dev.kaptan.runtime.host.HostIpv6;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     private final NetworkSettings.SharedNetwork settings;
     private final DockerBridgeProvisioner setup;
     private final Supplier<Set<Ipv4Address>> taken;
-    private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
+    private final AtomicReference<@Nullable PodCidrs> range = new AtomicReference<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
     private final AtomicBoolean ready = new AtomicBoolean();
 
@@ -42,7 +45,8 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void setPodCidr(Ipv4Cidr podCidr) {
+    public void setPodCidr(PodCidrs podCidr) {
+        podCidr.requireIpv4();
         if (!settings.clusterCidr().contains(podCidr)) {
             throw networkFailure(
                     "the node's range %s is not a part of %s, the subnet of network %s"
@@ -50,13 +54,16 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         }
         if (!podCidr.equals(range.getAndSet(podCidr))) {
             pool.set(null);
+            if (podCidr.of(IpFamily.IPV6) != null) {
+                HostIpv6.CURRENT.keepRouterAdvertisements();
+            }
         }
         setup.tryCreate(settings);
     }
 
     @Override
     public NetworkAssignment reserve() {
-        Ipv4Cidr podCidr = range.get();
+        PodCidrs podCidr = range.get();
         if (podCidr == null) {
             throw networkFailure("the node has no pod CIDR yet");
         }
@@ -65,8 +72,13 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
             refresh();
             ready.set(true);
         }
-        Ipv4Address address = allocate(podCidr);
-        return new NetworkAssignment(settings.name(), address);
+        var ipv4 = podCidr.requireIpv4();
+        var ipv6 = podCidr.of(IpFamily.IPV6);
+        Ipv4Address address = allocate(ipv4);
+        // A sandbox has the same offset in each range, so one pool serves both families.
+        long offset = address.number() - ipv4.first().number();
+        return new NetworkAssignment(
+                settings.name(), address, ipv6 == null ? null : ipv6.at(offset));
     }
 
     private Ipv4Address allocate(Ipv4Cidr podCidr) {

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,11 +14,11 @@ class BridgeCniConfigTest {
 
     private static String own(String podCidr) {
         var directory = Path.of("/d");
-        var cluster = Ipv4Cidr.parseSubnet("10.244.0.0/16");
+        var cluster = PodCidrs.parse("10.244.0.0/16");
         return BridgeCniConfig.text(
                 "node-1",
                 new CniSettings.Bridge(directory, directory, "br0", cluster, directory),
-                Ipv4Cidr.parseSubnet(podCidr));
+                PodCidrs.parse(podCidr));
     }
 
     private static String chained(String config) {

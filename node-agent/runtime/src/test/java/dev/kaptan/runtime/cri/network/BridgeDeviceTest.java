@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.embedded.NeedsRoot;
 
@@ -25,7 +25,8 @@ class BridgeDeviceTest {
 
     @Test
     void aBridgeHasTheFirstAddressOfItsRangeAndKeepsItsHardwareAddress() throws Exception {
-        assertThat(BridgeDevice.create(name, Ipv4Cidr.parseSubnet("198.19.64.0/18"))).isTrue();
+        assertThat(BridgeDevice.create(name, IpPrefix.parseOnePerFamily("198.19.64.0/18")))
+                .isTrue();
         var bridge = NetworkInterface.getByName(name);
         assertThat(bridge.isUp()).isTrue();
         assertThat(bridge.supportsMulticast()).isTrue();
@@ -36,7 +37,7 @@ class BridgeDeviceTest {
         // NET_ADDR_SET in include/uapi/linux/netdevice.h: set explicitly, not inherited from a port
         assertThat(Files.readString(Path.of("/sys/class/net", name, "addr_assign_type")).strip())
                 .isEqualTo("3");
-        assertThat(BridgeDevice.create(name, Ipv4Cidr.parseSubnet("198.19.64.0/18")))
+        assertThat(BridgeDevice.create(name, IpPrefix.parseOnePerFamily("198.19.64.0/18")))
                 .as("it is there")
                 .isFalse();
         assertThat(BridgeDevice.remove(name)).isTrue();

@@ -2,7 +2,8 @@ package dev.kaptan.runtime.cri.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.runtime.address.PodCidrs;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +45,9 @@ class BridgeIptablesRulesTest {
                                 directory,
                                 directory,
                                 "br0",
-                                Ipv4Cidr.parseSubnet("10.244.0.0/16"),
-                                iptables));
+                                PodCidrs.parse("10.244.0.0/16"),
+                                iptables),
+                        IpPrefix.parse("10.244.0.0/16"));
         rules.ensurePeriodically();
         Files.writeString(iptables, COMMAND);
         Files.setPosixFilePermissions(iptables, PosixFilePermissions.fromString("rwx------"));
