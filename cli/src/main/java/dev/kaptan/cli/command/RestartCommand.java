@@ -1,9 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
-import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
-import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -68,11 +66,7 @@ final class RestartCommand implements Callable<Integer> {
         }
         if (config.isSet(
                 ClusterSetting.IP_FAMILY)) { // refuses a change while the cluster still serves
-            new ClusterNetworkSelector(
-                            ServiceCidrAllocator.of(cluster.directory()),
-                            config,
-                            HostNetworks.read())
-                    .family();
+            ClusterNetworkSelector.onThisHost(cluster.directory(), config);
         }
         var role = cluster.isJoinedNode() ? ClusterProcessRole.NODE : ClusterProcessRole.CLUSTER;
         var launcher = new ClusterLauncher(cluster, System.out);

@@ -4,7 +4,7 @@ import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.engine.NodeEngine;
@@ -64,7 +64,9 @@ final class RunAgentServiceCommand implements Callable<Integer> {
         if (directory == null) {
             throw new IllegalArgumentException("kaptan.agent.engine-dir is required");
         }
-        var engine = new NodeEngine.Embedded(directory, Ipv4Cidr.parseSubnet(agent.clusterCidr()));
+        var engine =
+                new NodeEngine.Embedded(
+                        directory, PodCidrs.parse(agent.clusterCidr()).requireIpv4());
         return ContainerEngineStarter.of(
                 directory.resolveSibling(""), engine, List.of(agent.nodeName()));
     }

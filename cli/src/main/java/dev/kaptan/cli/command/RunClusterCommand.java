@@ -4,7 +4,6 @@ import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
-import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
 import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
@@ -105,10 +104,7 @@ public final class RunClusterCommand implements Callable<Integer> {
     private ClusterOptions options(ClusterConfig config) throws IOException {
         var plane = ControlPlaneConfig.read(dataDirectory);
         var store = EtcdOptions.endpoints(config);
-        var networks =
-                new ClusterNetworkSelector(
-                        ServiceCidrAllocator.of(dataDirectory), config, HostNetworks.read());
-        networks.family();
+        var networks = ClusterNetworkSelector.onThisHost(dataDirectory, config);
         var engine =
                 plane == null
                         ? networks.engine()
@@ -163,6 +159,8 @@ public final class RunClusterCommand implements Callable<Integer> {
                             EmbeddedEngine.usePodRange(place, pods);
                             return pods;
                         });
+        ClusterNetworkSelector.requireSupport(
+                chosen, ServiceCidrAllocator.of(dataDirectory).savedFamily(), true);
         if (!chosen.podRange().equals(pods)) {
             throw new IllegalArgumentException(
                     "Docker's Pod CIDR is %s, but the cluster's is %s: use --engine embedded"

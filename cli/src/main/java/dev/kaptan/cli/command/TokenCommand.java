@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.bootstrap.BootstrapToken;
@@ -105,6 +106,9 @@ public final class TokenCommand {
     static String joinCommand(ClusterHandle cluster, Duration ttl, boolean controlPlane)
             throws IOException, InterruptedException {
         cluster.requireRunning();
+        if (services(cluster.directory()).family() == ClusterIpFamily.IPV6) {
+            throw new IllegalArgumentException("no host can join a cluster with --ip-family ipv6");
+        }
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (controlPlane) {
             cluster.request("open");
@@ -124,7 +128,7 @@ public final class TokenCommand {
                     plane == null
                             ? EngineSelector.forRemoval(dataDirectory, null).podRange().toString()
                             : plane.podRange(),
-                    services(dataDirectory).services().toString());
+                    services(dataDirectory).clusterIpRanges());
             var token = objects.create(ttl, Instant.now(), new SecureRandom());
             var more = controlPlane ? uploadKeys(dataDirectory, objects, token) : "";
             awaitSignature(client, token);

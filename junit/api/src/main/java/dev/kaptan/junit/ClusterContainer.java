@@ -14,7 +14,8 @@ record ClusterContainer(String kubeconfig, ClusterRule stop) {
                             + " rbac and without");
         }
         if (!options.ipFamily.equals("ipv4")) {
-            throw new IllegalArgumentException("real containers have only IPv4: omit ipFamily");
+            throw new IllegalArgumentException(
+                    "a cluster in a container has only IPv4: omit ipFamily");
         }
         if (ClusterContainer.class.getClassLoader().getResource(MODULE) == null) {
             throw new IllegalStateException(

@@ -1,8 +1,10 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -13,6 +15,7 @@ import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -26,37 +29,62 @@ public record ClusterNetworkSelector(
     private static final int ADDRESSES_PER_NODE = 256;
 
     /**
-     * Returns the cluster's IP families. Changes nothing, so call it first.
+     * Returns the selector for this host's networks. Changes nothing.
+     *
+     * @throws IllegalArgumentException if the cluster cannot have the requested IP families here
+     */
+    public static ClusterNetworkSelector onThisHost(Path dataDirectory, ClusterConfig config)
+            throws IOException {
+        var allocator = ServiceCidrAllocator.of(dataDirectory);
+        var host = HostNetworks.read();
+        var selector = new ClusterNetworkSelector(allocator, config, host);
+        if (selector.family() == ClusterIpFamily.IPV4 || selector.isSimulated()) {
+            return selector;
+        }
+        HostIpv6.CURRENT.requireEnabled();
+        var advertised = config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS);
+        if (advertised != null
+                && IpAddress.isIpv4(advertised)
+                && AdvertiseAddressChecker.problem(advertised).isEmpty()) {
+            HostIpv6.CURRENT.addressBeside(advertised);
+        }
+        return new ClusterNetworkSelector(
+                allocator,
+                config,
+                new HostNetworks(host.routes(), host.reserved(), HostIpv6.CURRENT.routes()));
+    }
+
+    private boolean isSimulated() {
+        var engine = config.get(ClusterSetting.ENGINE);
+        return engine == null
+                ? ClusterMetadata.read(allocator.dataDirectory()).isSimulated()
+                : engine.equals(ClusterMetadata.SIMULATED);
+    }
+
+    /**
+     * Returns the cluster's IP families.
      *
      * @throws IllegalArgumentException if an existing cluster has others, or the other options rule
      *     them out
      */
-    public ClusterIpFamily family() {
+    ClusterIpFamily family() {
         var requested = config.get(ClusterSetting.IP_FAMILY);
         var current = allocator.hasCluster() ? allocator.savedFamily() : ClusterIpFamily.IPV4;
         var family = requested == null ? current : ClusterIpFamily.parse(requested);
         if (family != current && allocator.hasCluster()) {
             throw cannotChange(ClusterSetting.IP_FAMILY, current);
         }
-        if (family == ClusterIpFamily.IPV4) {
-            return family;
-        }
-        var engine = config.get(ClusterSetting.ENGINE);
-        if (!ClusterMetadata.SIMULATED.equals(
-                engine == null
-                        ? ClusterMetadata.read(allocator.dataDirectory()).engine()
-                        : engine)) {
-            throw new IllegalArgumentException(
-                    "--ip-family %s needs --engine simulated: real containers have only IPv4"
-                            .formatted(family));
-        }
-        for (var setting :
-                List.of(
-                        ClusterSetting.APISERVER_ADVERTISE_ADDRESS,
-                        ClusterSetting.ETCD_SERVERS,
-                        ClusterSetting.SERVICE_CIDR)) {
-            if (config.isSet(setting)
-                    && (setting != ClusterSetting.SERVICE_CIDR || family == ClusterIpFamily.IPV6)) {
+        List<ClusterSetting> unsupported =
+                switch (family) {
+                    case IPV4 -> List.of();
+                    case DUAL -> List.of(ClusterSetting.ETCD_SERVERS);
+                    case IPV6 ->
+                            List.of(
+                                    ClusterSetting.ETCD_SERVERS,
+                                    ClusterSetting.APISERVER_ADVERTISE_ADDRESS);
+                };
+        for (var setting : unsupported) {
+            if (config.isSet(setting)) {
                 throw new IllegalArgumentException(
                         "--ip-family %s does not support %s".formatted(family, setting.flag()));
             }
@@ -87,8 +115,19 @@ public record ClusterNetworkSelector(
                         allocator.dataDirectory(),
                         name,
                         place -> embeddedRange(place, isNew ? requested : null, rest));
-        if (isNew && engine instanceof NodeEngine.Docker docker) {
-            var range = dockerRange(requested, rest);
+        var family = family();
+        requireSupport(engine, family, config.isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS));
+        // The shared Docker network has only IPv4, so a restored dual-stack cluster leaves it too.
+        boolean mayShare = family == ClusterIpFamily.IPV4;
+        if (engine instanceof NodeEngine.Docker docker
+                && (isNew
+                        || (!mayShare && docker.podRange().equals(NodeEngine.Docker.POD_RANGE)))) {
+            var range =
+                    mayShare
+                            ? dockerRange(requested, rest)
+                            : ownDockerRange(
+                                    requested,
+                                    rest.reserving(List.of(NodeEngine.Docker.POD_RANGE)));
             var text = range.equals(NodeEngine.Docker.POD_RANGE) ? null : range.toString();
             ClusterMetadata.update(
                     allocator.dataDirectory(), metadata -> metadata.withPodCidr(text));
@@ -100,6 +139,18 @@ public record ClusterNetworkSelector(
         }
         requirePodRange(engine);
         return engine;
+    }
+
+    /** Docker gives every container an IPv4 address, and no routes to other hosts' IPv6 Pods. */
+    public static void requireSupport(
+            NodeEngine engine, ClusterIpFamily family, boolean multiHost) {
+        if (engine instanceof NodeEngine.Docker
+                && family != ClusterIpFamily.IPV4
+                && (multiHost || family == ClusterIpFamily.IPV6)) {
+            throw new IllegalArgumentException(
+                    "--ip-family %s%s does not work on Docker: use --engine embedded, as root"
+                            .formatted(family, multiHost ? " with several hosts" : ""));
+        }
     }
 
     private void requireRoomForNodes(Ipv4Cidr pods) {
@@ -137,6 +188,10 @@ public record ClusterNetworkSelector(
         if (usable && (requested == null || requested.equals(shared))) {
             return shared;
         }
+        return ownDockerRange(requested, host);
+    }
+
+    private static Ipv4Cidr ownDockerRange(@Nullable Ipv4Cidr requested, HostNetworks host) {
         if (requested == null) {
             return host.usable(HostNetworks.POD_CANDIDATES).stream()
                     .findFirst()

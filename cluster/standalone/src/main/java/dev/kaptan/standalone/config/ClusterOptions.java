@@ -1,5 +1,8 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.Ipv6Ranges;
+import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
@@ -212,14 +215,31 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns the address at which Pods reach a node. On a single Linux host, this is the gateway
-     * of the Pod bridge, which exists even offline and is unreachable from other hosts. Loopback
-     * would not work, because each Pod has its own.
+     * Returns the address of each IP family at which Pods reach a node. On a single Linux host,
+     * this is the gateway of the Pod bridge, which exists even offline and is unreachable from
+     * other hosts. Loopback would not work, because each Pod has its own.
      */
-    public String hostAddress(int index) {
-        return advertiseAddress != null || !LINUX || engine instanceof NodeEngine.Simulated
-                ? agentAddress(index)
-                : engine.podRange().gateway().toString();
+    public List<String> hostAddresses(int index) {
+        var family = services.family();
+        if (advertiseAddress != null) {
+            return advertisedAddresses(advertiseAddress, family);
+        }
+        return hasBridge()
+                ? family.select(
+                        engine.podRange().gateway().toString(),
+                        Ipv6Ranges.ofPods(engine.podRange()).at(1).toString())
+                : family.select(nodeAddress(index), "::1");
+    }
+
+    /** Returns the addresses of a host that other hosts reach at an IPv4 address. */
+    static List<String> advertisedAddresses(String ipv4, ClusterIpFamily family) {
+        return family == ClusterIpFamily.IPV4
+                ? List.of(ipv4)
+                : List.of(ipv4, HostIpv6.CURRENT.addressBeside(ipv4));
+    }
+
+    private boolean hasBridge() {
+        return LINUX && !(engine instanceof NodeEngine.Simulated);
     }
 
     /**
@@ -232,7 +252,9 @@ public record ClusterOptions(
 
     /** The address in the {@code kubernetes} EndpointSlice, at which Pods reach the API. */
     public String apiEndpoint() {
-        return hostAddress(0);
+        return advertiseAddress == null && hasBridge()
+                ? hostAddresses(0).getFirst()
+                : agentAddress(0);
     }
 
     /**

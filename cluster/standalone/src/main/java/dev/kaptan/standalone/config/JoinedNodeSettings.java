@@ -4,6 +4,8 @@ import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.boot.config.AgentSettings;
 import dev.kaptan.agent.boot.config.ServiceProxyProperties;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.engine.EngineSelector;
@@ -50,6 +52,8 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
                             EmbeddedEngine.usePodRange(place, pods);
                             return pods;
                         });
+        var family = services.family();
+        ClusterNetworkSelector.requireSupport(engine, family, true);
         var environment = ServiceSettings.processEnvironment();
         var settings =
                 ServiceSettings.agent(
@@ -57,6 +61,15 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
                         agent -> {
                             addNode(agent, directory, member, files);
                             addEngine(agent, engine);
+                            agent.set(AgentProperties::clusterCidr, family.podRanges(pods));
+                            if (family == ClusterIpFamily.DUAL) {
+                                agent.set(
+                                        AgentProperties::nodeAddress,
+                                        String.join(
+                                                ",",
+                                                ClusterOptions.advertisedAddresses(
+                                                        member.address(), family)));
+                            }
                         },
                         proxy -> addServiceProxy(proxy, directory, services, files));
         return new JoinedNodeSettings(engine, settings, environment);
@@ -69,7 +82,11 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
      */
     public static ServiceNetwork reserveServiceNetwork(Path directory, String range)
             throws IOException {
-        var services = new ServiceNetwork(Ipv4Cidr.parseSubnet(range));
+        var ranges = IpPrefix.parseOnePerFamily(range);
+        var services =
+                new ServiceNetwork(
+                        Ipv4Cidr.parseSubnet(ranges.getFirst().toString()),
+                        ClusterIpFamily.of(ranges));
         if (!ServiceCidrAllocator.of(directory).reserve(services)) {
             throw new StartupException(
                     "another cluster on this host uses the Service CIDR (%s) of the joined cluster: remove it first"
@@ -87,7 +104,6 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
         agent.set(AgentProperties::nodeName, member.node())
                 .set(AgentProperties::dataDir, directory.resolve("nodes/" + member.node()))
                 .set(AgentProperties::toolsDir, EngineSelector.tools(directory))
-                .set(AgentProperties::clusterCidr, member.podRange())
                 .set(AgentProperties::listen, member.address() + ":" + KUBELET_PORT)
                 .set(
                         AgentProperties::tls,
@@ -116,10 +132,8 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
                 .set(ServiceProxyProperties::kubeconfig, files.kubeconfig())
                 .set(ServiceProxyProperties::multiHost, true)
                 .set(ServiceProxyProperties::readsSecrets, false)
-                .set(ServiceProxyProperties::serviceCidr, services.services().toString())
-                .set(
-                        ServiceProxyProperties::loadBalancerCidr,
-                        services.loadBalancerRange().toString())
+                .set(ServiceProxyProperties::serviceCidr, services.clusterIpRanges())
+                .set(ServiceProxyProperties::loadBalancerCidr, services.loadBalancerRanges())
                 .set(ServiceProxyProperties::dnsAddress, services.dnsIp());
     }
 }

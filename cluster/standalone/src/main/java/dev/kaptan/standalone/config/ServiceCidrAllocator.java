@@ -117,7 +117,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
         ClusterMetadata.update(dataDirectory, metadata -> metadata.withIpFamily(name));
     }
 
-    ClusterIpFamily savedFamily() {
+    public ClusterIpFamily savedFamily() {
         var name = ClusterMetadata.read(dataDirectory).ipFamily();
         return name == null ? ClusterIpFamily.IPV4 : ClusterIpFamily.parse(name);
     }

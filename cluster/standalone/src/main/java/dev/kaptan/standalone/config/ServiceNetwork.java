@@ -5,6 +5,7 @@ import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.Ipv6Ranges;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -20,8 +21,8 @@ import java.util.List;
 /**
  * The Service address ranges of a cluster.
  *
- * @param services the IPv4 range of cluster IPs, unused in an IPv6 cluster; the load balancer range
- *     is adjacent to it
+ * @param services the IPv4 range of cluster IPs, from which the IPv6 range is derived; the load
+ *     balancer range is adjacent to it
  */
 public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
 
@@ -59,12 +60,14 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
         if (stored != null && stored.length > 0 && stored[0] == '{') {
             var cidrs = JsonMapper.shared().readTree(stored).at("/spec/cidrs");
             var cidr = cidrs.path(0).asString("");
-            if (cidr.equals(ClusterIpFamily.IPV6_SERVICE_RANGE)) {
-                return new ServiceNetwork(DEFAULT.services, ClusterIpFamily.IPV6);
+            var source = Ipv6Ranges.sourceOfServices(cidr);
+            if (source != null) {
+                return new ServiceNetwork(source, ClusterIpFamily.IPV6);
             }
             if (cidr.matches("[\\d.]+/(1[2-9]|2[0-4])")) {
                 boolean dual =
-                        cidrs.path(1).asString("").equals(ClusterIpFamily.IPV6_SERVICE_RANGE);
+                        Ipv4Cidr.parse(cidr)
+                                .equals(Ipv6Ranges.sourceOfServices(cidrs.path(1).asString("")));
                 return new ServiceNetwork(
                         Ipv4Cidr.parse(cidr), dual ? ClusterIpFamily.DUAL : ClusterIpFamily.IPV4);
             }
@@ -91,7 +94,11 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
 
     /** Returns the ranges of cluster IPs, with a comma between those of two families. */
     public String clusterIpRanges() {
-        return family.join(services.toString(), ClusterIpFamily.IPV6_SERVICE_RANGE);
+        return family.serviceRanges(services);
+    }
+
+    String loadBalancerRanges() {
+        return family.serviceRanges(loadBalancerRange());
     }
 
     private String primaryIp(int offset) {
@@ -120,6 +127,6 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
     }
 
     public List<String> ranges() {
-        return List.of(services.toString(), loadBalancerRange().toString());
+        return List.of((clusterIpRanges() + "," + loadBalancerRanges()).split(","));
     }
 }

@@ -9,7 +9,6 @@ import dev.kaptan.agent.boot.config.CsiProperties;
 import dev.kaptan.agent.boot.config.EvictionProperties;
 import dev.kaptan.agent.boot.config.ServiceProxyProperties;
 import dev.kaptan.agent.boot.config.ShutdownProperties;
-import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.controller.ControllerProperties;
 import dev.kaptan.controller.ControllerProperties.ClusterSigning;
@@ -293,12 +292,10 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                                         ControllerProperties::clusterCidr,
                                         options.services()
                                                 .family()
-                                                .join(
-                                                        options.engine().nodeRanges().toString(),
-                                                        SimulatedNodes.IPV6_POD_RANGE))
+                                                .podRanges(options.engine().nodeRanges()))
                                 .set(
                                         ControllerProperties::loadBalancerCidr,
-                                        options.services().loadBalancerRange().toString())
+                                        options.services().loadBalancerRanges())
                                 .set(ControllerProperties::clusterDns, options.services().dnsIp())
                                 .set(ControllerProperties::leaderElect, leaderElect())
                                 .set(ControllerProperties::rootCa, ca)
@@ -355,13 +352,13 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
         var node = options.nodeNames().get(index);
         agent.set(AgentProperties::nodeName, node)
                 .set(AgentProperties::dataDir, options.dataDirectory().resolve("nodes/" + node))
-                .set(AgentProperties::clusterCidr, options.engine().podRange().toString())
+                .set(
+                        AgentProperties::clusterCidr,
+                        options.services().family().podRanges(options.engine().podRange()))
                 .set(
                         AgentProperties::listen,
                         options.agentAddress(index) + ":" + options.agentPort(index))
-                .set(
-                        AgentProperties::nodeAddress,
-                        options.services().family().join(options.hostAddress(index), "::1"))
+                .set(AgentProperties::nodeAddress, String.join(",", options.hostAddresses(index)))
                 .set(
                         AgentProperties::hostPortAddress,
                         options.nodes() > 1 ? options.nodeAddress(index) : null)
@@ -405,10 +402,8 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                 .set(
                         ServiceProxyProperties::kubeconfig,
                         pki.kubeconfig(CertificateSubjects.NETWORK))
-                .set(ServiceProxyProperties::serviceCidr, services.services().toString())
-                .set(
-                        ServiceProxyProperties::loadBalancerCidr,
-                        services.loadBalancerRange().toString())
+                .set(ServiceProxyProperties::serviceCidr, services.clusterIpRanges())
+                .set(ServiceProxyProperties::loadBalancerCidr, services.loadBalancerRanges())
                 .set(ServiceProxyProperties::dnsAddress, services.dnsIp())
                 .set(ServiceProxyProperties::multiHost, options.advertiseAddress() != null)
                 .set(

@@ -45,7 +45,7 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
         if (config.isSet(ClusterSetting.IP_FAMILY)
                 && !"ipv4".equals(config.get(ClusterSetting.IP_FAMILY))) {
             throw new IllegalArgumentException(
-                    "--ip-family %s needs --engine simulated: real containers have only IPv4"
+                    "--ip-family %s is not supported for a cluster in a container"
                             .formatted(config.get(ClusterSetting.IP_FAMILY)));
         }
         var variables = new TreeMap<>(environment);

@@ -32,8 +32,7 @@ public enum ClusterSetting {
             "Range of Pod IPs of a new cluster. The default is one that the host does not use"),
     SERVICE_CIDR(
             null, "Range of Service IPs of a new cluster. LoadBalancers get the adjacent range"),
-    IP_FAMILY(
-            null, "IP families of a new cluster: ipv4, or with simulated nodes also ipv6 or dual"),
+    IP_FAMILY(null, "IP families of a new cluster: ipv4, ipv6 or dual"),
     POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
     DISABLE(
             null,

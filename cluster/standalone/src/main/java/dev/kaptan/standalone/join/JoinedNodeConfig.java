@@ -18,8 +18,8 @@ import java.util.Properties;
  * @param server the API server's URL
  * @param node the node name
  * @param address the address at which the API server reaches the node
- * @param podRange the cluster's Pod CIDR
- * @param serviceRange the Service CIDR
+ * @param podRange the cluster's IPv4 Pod CIDR
+ * @param serviceRange the Service CIDR, or one of each IP family with a comma between them
  */
 public record JoinedNodeConfig(
         String server, String node, String address, String podRange, String serviceRange) {

@@ -3,6 +3,7 @@ package dev.kaptan.standalone.join;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.pki.ControlPlaneKeys;
 import dev.kaptan.standalone.pki.NodeCredentials;
@@ -61,6 +62,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
         Map<String, String> settings;
         try (var client = asToken(token, files)) {
             settings = settings(client);
+            requireIpFamilies(settings);
             requireUniqueNodeName(client);
             requester.obtain(CertificateUsage.CLIENT, client);
         }
@@ -92,6 +94,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
             var shared = ControlPlaneSecret.read(token, client);
             var keys = ControlPlaneKeys.unseal(shared.keys(), certificateKey);
             var settings = settings(client);
+            requireIpFamilies(settings);
             requireUniqueNodeName(client);
             var plane =
                     new ControlPlaneConfig(
@@ -200,6 +203,13 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
         }
         throw new JoinException(
                 server + " is not a Kaptan cluster, or kaptan token create has not been run");
+    }
+
+    private void requireIpFamilies(Map<String, String> settings) throws IOException {
+        if (settings.getOrDefault("serviceSubnet", "").contains(",")) {
+            HostIpv6.CURRENT.requireEnabled();
+            HostIpv6.CURRENT.addressBeside(localAddress());
+        }
     }
 
     private void requireUniqueNodeName(KubernetesClient client) {

@@ -372,7 +372,10 @@ public final class ClusterProcess {
                 .mapToObj(i ->
                         new CertificateSubjects.Node(
                                 options.nodeNames().get(i),
-                                List.of(options.nodeAddress(i), options.hostAddress(i))))
+                                Stream.concat(
+                                                Stream.of(options.nodeAddress(i)),
+                                                options.hostAddresses(i).stream())
+                                        .toList()))
                 .toList();
     }
 }

@@ -1,11 +1,13 @@
 package dev.kaptan.standalone.process;
 
 import dev.kaptan.agent.host.HostNetworkRulesCleaner;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
@@ -48,7 +50,8 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
     /** Returns the Pod CIDR of the cluster that this host joined, or else the engine's Pod CIDR. */
     private String podRange(NodeEngine engine) {
         var member = JoinedNodeConfig.read(dataDirectory);
-        return member == null ? engine.podRange().toString() : member.podRange();
+        var range = member == null ? engine.podRange() : Ipv4Cidr.parse(member.podRange());
+        return ServiceCidrAllocator.of(dataDirectory).savedFamily().podRanges(range);
     }
 
     private void removeViaDocker(NodeEngine.Docker docker)

@@ -125,10 +125,7 @@ class ClusterNetworkSelectorTest {
 
     @Test
     void aSimulatedClusterKeepsItsIpFamilies() throws IOException {
-        assertThatThrownBy(() -> selector("dual", "none").family())
-                .hasMessage(
-                        "--ip-family dual needs --engine simulated: real containers have only"
-                                + " IPv4");
+
         var first = selector("dual", "simulated");
         var ranges = first.services(first.engine(), null);
         assertThat(ranges.clusterIpRanges()).isEqualTo("10.96.0.0/16,fd00:10:96::/112");
@@ -138,19 +135,26 @@ class ClusterNetworkSelectorTest {
         assertThat(next.services(next.engine(), null)).isEqualTo(ranges);
         assertThatThrownBy(() -> selector("ipv4", "none").family())
                 .hasMessageStartingWith("--ip-family cannot be changed, and this cluster has dual");
-        assertThatThrownBy(() -> selector("none", "embedded").family())
-                .hasMessageContaining("needs --engine simulated");
     }
 
-    @Test
-    void aStoreRevealsItsIpFamilies() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"10.96.0.0/16", "10.0.0.0/12", "10.0.16.0/20", "192.168.254.0/24"})
+    void aStoreRevealsItsIpFamilies(String range) throws IOException {
         for (var family : ClusterIpFamily.values()) {
-            var network = new ServiceNetwork(ServiceNetwork.DEFAULT.services(), family);
+            var network = new ServiceNetwork(Ipv4Cidr.parse(range), family);
             var stored =
                     "{\"spec\":{\"cidrs\":[\"%s\"]}}"
                             .formatted(network.clusterIpRanges().replace(",", "\",\""));
             assertThat(ServiceNetwork.read(_ -> stored.getBytes(StandardCharsets.UTF_8)))
                     .isEqualTo(network);
         }
+    }
+
+    @Test
+    void dockerHasANetworkOfItsOwnForDualStackAndNoneForIpv6() {
+        assertThatThrownBy(() -> selector("ipv6", DOCKER).engine())
+                .hasMessageContaining("use --engine embedded");
+        assertThat(directory.resolve("data")).doesNotExist();
+        assertThat(selector("dual", DOCKER).engine().podRange()).hasToString("10.245.0.0/16");
     }
 }
