@@ -14,6 +14,8 @@ kubernetesVersion: ""
 # The Service and Pod CIDRs of the inner cluster.
 serviceCidr: 10.96.0.0/16
 podCidr: 10.244.0.0/16
+# ipv4, ipv6 or dual; it cannot be changed later. The IPv6 ranges are fd00:10:96::/112 and fd00:10:244::/56.
+ipFamily: ipv4
 
 # Each service takes extraArgs, such as --kaptan.gateway.anonymous=false (docs/reference/configuration.md), and extraEnv, extraVolumes
 # and extraVolumeMounts in the format of a Pod.

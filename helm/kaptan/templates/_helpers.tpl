@@ -71,6 +71,15 @@ topologySpreadConstraints:
 {{- with . }}{{ toYaml . }}{{ end }}
 {{- end }}
 
+{{/* Of the values ipv4 and ipv6, those of the cluster's IP families, with a comma between them. */}}
+{{- define "kaptan.perFamily" -}}
+{{- get (dict "ipv4" .ipv4 "ipv6" .ipv6 "dual" (printf "%s,%s" .ipv4 .ipv6)) (.root.Values.ipFamily | default "ipv4") }}
+{{- end }}
+
+{{- define "kaptan.podCidrs" -}}
+{{- include "kaptan.perFamily" (dict "root" . "ipv4" .Values.podCidr "ipv6" "fd00:10:244::/56") }}
+{{- end }}
+
 {{/* The address at an offset in the Service CIDR. */}}
 {{- define "kaptan.serviceIp" -}}
 {{- $octets := .root.Values.serviceCidr | splitList "/" | first | splitList "." }}

@@ -1,6 +1,9 @@
 {{- /* The rules across values, which the schema could not explain. */}}
 {{- $_ := include "kaptan.loadBalancerCidr" . }}
 {{- with .Values }}
+{{- if and .join.address (has .ipFamily (list "ipv6" "dual")) }}
+{{- fail "join.address requires ipFamily=ipv4" }}
+{{- end }}
 {{- if and .externalEtcd.endpoints .state.postgresql.url }}
 {{- fail "set either externalEtcd.endpoints or state.postgresql.url, not both" }}
 {{- end }}

@@ -1,7 +1,7 @@
 {{- $controllerArgs := list
       "dev.kaptan.controller.ControllerApplication"
       "--kaptan.client.kubeconfig=/keys/controller-manager.conf"
-      (printf "--kaptan.controller.cluster-cidr=%s" .Values.podCidr)
+      (printf "--kaptan.controller.cluster-cidr=%s" (include "kaptan.podCidrs" .))
       "--kaptan.controller.root-ca=/keys/ca.crt" }}
 {{- if .Values.join.address }}
 {{- $controllerArgs = concat $controllerArgs (list

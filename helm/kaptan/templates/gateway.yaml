@@ -63,7 +63,7 @@ spec:
         - dev.kaptan.gateway.GatewayApplication
         - --kaptan.gateway.listen=0.0.0.0:6443
         - --kaptan.gateway.advertise-address={{ .Values.join.address | default "$(POD_IP)" }}
-        - --kaptan.gateway.service-cidr={{ .Values.serviceCidr }}
+        - --kaptan.gateway.service-cidr={{ include "kaptan.perFamily" (dict "root" . "ipv4" .Values.serviceCidr "ipv6" "fd00:10:96::/112") }}
         {{- with .Values.kubernetesVersion }}
         - --kaptan.gateway.kubernetes-version={{ . }}
         {{- end }}

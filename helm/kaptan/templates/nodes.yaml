@@ -32,7 +32,7 @@ spec:
         - --kaptan.agent.data-dir=/data
         - --kaptan.agent.listen=0.0.0.0:10250
         - --kaptan.agent.node-address=$(POD_IP)
-        - --kaptan.agent.cluster-cidr={{ $.Values.podCidr }}
+        - --kaptan.agent.cluster-cidr={{ include "kaptan.podCidrs" $ }}
         - --kaptan.agent.tls.certificate=/keys/kubelet-node-{{ $i }}.crt
         - --kaptan.agent.tls.key=/keys/kubelet-node-{{ $i }}.key
         - --kaptan.agent.tls.client-ca=/keys/ca.crt

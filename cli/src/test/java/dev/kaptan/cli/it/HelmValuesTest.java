@@ -41,6 +41,7 @@ class HelmValuesTest {
                     externalEtcd.endpoints={http://a},state.postgresql.url=jdbc:postgresql://a/b | not both
                     join.address=example.org                           | join.address
                     join.address=192.0.2.1                             | join.address requires simulatedNodes.count=0
+                    join.address=192.0.2.1,ipFamily=dual               | join.address requires ipFamily=ipv4
                     tlsRoute.host=a                                    | tlsRoute.parentRefs require each other
                     networkPolicy.enabled=true,serviceMonitor.enabled=true | networkPolicy.metricsClients
                     """)
@@ -64,6 +65,14 @@ class HelmValuesTest {
 
         assertThat(new ServiceNetwork(Ipv4Cidr.parse(services)).ranges()).endsWith(loadBalancers);
         assertThat(rendered).contains("load-balancer-cidr=" + loadBalancers, "cluster-dns=" + dns);
+    }
+
+    @Test
+    void aDualStackClusterHasARangeOfEachFamily() {
+        assertThat(template("--set=ipFamily=dual").orThrow())
+                .contains(
+                        "gateway.service-cidr=10.96.0.0/16,fd00:10:96::/112",
+                        "controller.cluster-cidr=10.244.0.0/16,fd00:10:244::/56");
     }
 
     @Test

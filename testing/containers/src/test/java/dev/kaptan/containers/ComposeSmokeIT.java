@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.testing.SimulatedDesktop;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.io.IOException;
+import java.util.HashMap;
 
 /** The first start of the Compose cluster, with a short build. {@link ComposeIT} has a full one. */
 @ExtendWith(DesktopExtension.class)
@@ -17,6 +19,23 @@ class ComposeSmokeIT {
     void theFirstCommandStartsAClusterAlthoughTheTrainingTimesOut(SimulatedDesktop desktop)
             throws IOException {
         startsAndRunsAPod(desktop);
+    }
+
+    @Test
+    @Tag("robustness")
+    void aDualStackClusterServesAnIpv6Service(SimulatedDesktop desktop) throws IOException {
+        var variables = new HashMap<>(ComposeCluster.SHORT_BUILD);
+        variables.put("COMPOSE_FILE", "docker-compose.yml:cli/compose/dual-stack.yml");
+        try (var cluster = new ComposeCluster(desktop, variables)) {
+            cluster.up();
+            cluster.kubectl("run", "box", "--image=busybox:1.36", "--", "httpd", "-f").orThrow();
+            var ipv6 = "--overrides={\"spec\": {\"ipFamilies\": [\"IPv6\"]}}";
+            cluster.kubectl("expose", "pod", "box", "--port=80", ipv6).orThrow();
+            cluster.kubectl("wait", "--for=condition=Ready", "pod/box", "--timeout=200s").orThrow();
+            var request = "until timeout 5 wget -O- box.default/etc/hosts 2>&1; do sleep 1; done";
+            assertThat(cluster.kubectl("exec", "box", "--", "sh", "-c", request).orThrow())
+                    .contains("[fd00:10:128::");
+        }
     }
 
     static void startsAndRunsAPod(SimulatedDesktop desktop) throws IOException {
