@@ -1,5 +1,7 @@
 package dev.kaptan.network.dns;
 
+import dev.kaptan.helpers.net.IpAddress;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +79,11 @@ final class DnsListener implements Closeable {
     private static DnsListener bind(
             DnsQueryHandler handler, InetSocketAddress address, Duration timeout)
             throws IOException {
-        var datagrams = DatagramChannel.open(StandardProtocolFamily.INET);
+        var datagrams =
+                DatagramChannel.open(
+                        IpAddress.of(address.getAddress())
+                                .family()
+                                .select(StandardProtocolFamily.INET, StandardProtocolFamily.INET6));
         try {
             int number = datagrams.bind(address).socket().getLocalPort();
             var server = new ServerSocket(number, 50, address.getAddress());
