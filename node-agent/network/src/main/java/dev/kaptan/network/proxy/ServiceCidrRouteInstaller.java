@@ -40,12 +40,18 @@ final class ServiceCidrRouteInstaller {
     void add() throws InterruptedException {
         for (var network : networks) {
             if (!run("add", network, "mtu", MTU)
-                    && !host.run(List.of("ip", "route", "get", IpAddresses.first(network)))) {
+                    && !isRouted(IpAddresses.first(network))
+                    // Without the bridge, an IPv6 route is added later.
+                    && (IpFamily.of(network) == IpFamily.IPV4 || isRouted(nextHop.getLast()))) {
                 LOG.warn(
                         "processes on this host cannot reach Services: there is no route to {}",
                         network);
             }
         }
+    }
+
+    private boolean isRouted(String address) throws InterruptedException {
+        return host.run(List.of("ip", "route", "get", address));
     }
 
     void remove() throws InterruptedException {
