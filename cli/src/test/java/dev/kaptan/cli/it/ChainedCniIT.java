@@ -1,8 +1,12 @@
 package dev.kaptan.cli.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.cli.cluster.TestCluster;
+import dev.kaptan.cli.cluster.UpstreamProcess;
 import dev.kaptan.testing.ExternalCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A Pod installs a CNI plugin in the way of a service mesh's node agent. */
+/** A Pod installs CNI plugins in the way of a service mesh's node agent, or of a Pod network. */
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
 class ChainedCniIT {
@@ -26,6 +30,7 @@ class ChainedCniIT {
             metadata: {name: installer}
             spec:
               terminationGracePeriodSeconds: 0
+              hostNetwork: true
               containers:
               - name: installer
                 image: busybox:1.36
@@ -48,6 +53,20 @@ class ChainedCniIT {
             END
             chmod +x /plugins/mesh
             sed -i 's/"portMappings": true}/&}, {"type": "mesh"/' /config/*.conflist
+            """;
+
+    /** kind's network: each Pod has a routed link to the node. Format argument: the Pod CIDR. */
+    private static final String ROUTED_NETWORK =
+            """
+            echo '{"cniVersion": "0.4.0", "name": "routed", "plugins": [{"type": "ptp", "ipam":
+              {"type": "host-local", "subnet": "%s", "routes": [{"dst": "0.0.0.0/0"}]}}]}' >/config/20-routed.conflist
+            """;
+
+    /** Changes no kernel settings. Format arguments: the program and the data directory. */
+    private static final String KUBE_PROXY =
+            """
+            exec %s --kubeconfig=%s/kubeconfig --proxy-mode=nftables --hostname-override=node-1 --oom-score-adj=0 \
+            --conntrack-max-per-core=0 --conntrack-tcp-timeout-established=0 --conntrack-tcp-timeout-close-wait=0
             """;
 
     @TempDir Path scratch;
@@ -77,6 +96,57 @@ class ChainedCniIT {
             inInstaller(host, "echo '{\"type\": \"ptp\"}' >/config/05-other.conf");
             isRejected(host, "elsewhere", "05-other.conf replaces the Pod network");
         }
+    }
+
+    @Test
+    @Tag("robustness")
+    void anotherNetworkAndUpstreamsKubeProxyTakeOver() throws IOException {
+        try (var host = new SimulatedHost("laptop", "192.0.2.1", scratch.resolve("data"));
+                var network = new SimulatedRouter()) {
+            host.plugInto(network);
+            assertThat(
+                            host.tryKaptan("up", "--engine=embedded", "--disable=cni", "--nodes=2")
+                                    .errors())
+                    .contains("one node on a single host");
+            host.kaptan("up", "--engine=embedded", "--disable=cni,kube-proxy");
+            startInstaller(host);
+            isRejected(host, "early", "cni plugin not initialized");
+
+            inInstaller(
+                    host,
+                    ROUTED_NETWORK.formatted(
+                            host.kubectl("get", "node/node-1", "-o=jsonpath={.spec.podCIDR}")));
+            host.kubectl("run", "client", "--image=busybox:1.36", "--", "sleep", "3600");
+            runs(host, "web");
+            host.kubectl("expose", "pod/web", "--port=80");
+            host.kubectl("create", "ingress", "web", "--rule=/*=web:80");
+            awaitResponse(host, "kaptan-ingress.kube-system", "200 OK");
+            awaitResponse(host, "web", "Connection refused");
+            assertThat(host.shell("ip link show type bridge_slave")).isEmpty();
+
+            try (var proxy =
+                    host.startShell(
+                            KUBE_PROXY.formatted(
+                                    UpstreamProcess.binary("kube-proxy"), host.dataDirectory()))) {
+                awaitResponse(host, "web", "200 OK");
+                awaitResponse(host, "kaptan-ingress.kube-system", "200 OK");
+            }
+        }
+    }
+
+    private static void awaitResponse(SimulatedHost host, String service, String expected) {
+        TestCluster.eventually(
+                "a response from " + service,
+                TIMEOUT,
+                () ->
+                        host.tryKubectl(
+                                "exec",
+                                "client",
+                                "--",
+                                "sh",
+                                "-c",
+                                "timeout 5 wget -SO- " + service + " 2>&1"),
+                output -> output.contains(expected));
     }
 
     private void startInstaller(SimulatedHost host) throws IOException {

@@ -9,7 +9,9 @@ public enum BuiltInComponent {
     INGRESS,
     GATEWAY,
     SERVICELB,
-    LOCAL_STORAGE;
+    LOCAL_STORAGE,
+    CNI,
+    KUBE_PROXY;
 
     /** Returns the name in options, such as {@code local-storage}. */
     public String key() {

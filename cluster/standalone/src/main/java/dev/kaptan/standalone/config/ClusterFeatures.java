@@ -2,6 +2,7 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.component.ComponentSelection;
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -40,5 +41,10 @@ public record ClusterFeatures(KubernetesRelease release, ComponentSelection comp
                                         .map(String::strip)
                                         .collect(Collectors.toSet()),
                         plugins == null ? Plugins.NONE : PluginDirectory.load(plugins)));
+    }
+
+    /** Returns whether a part of the nodes runs, which needs no controller manager. */
+    public boolean has(BuiltInComponent component) {
+        return !components.disabled().contains(component.key());
     }
 }

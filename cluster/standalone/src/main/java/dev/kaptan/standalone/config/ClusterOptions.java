@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.Ipv6Ranges;
 import dev.kaptan.runtime.host.HostIpv6;
@@ -80,6 +81,16 @@ public record ClusterOptions(
         if (nodes > 1 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
             throw new IllegalArgumentException(
                     "a host of kaptan init runs exactly one node: omit --nodes");
+        }
+        // A DaemonSet of either would run twice in one network stack, and joining hosts do not
+        // learn the option.
+        if (!(features.has(BuiltInComponent.CNI) && features.has(BuiltInComponent.KUBE_PROXY))
+                && (nodes > 1
+                        || advertiseAddress != null
+                        || !(engine instanceof NodeEngine.Embedded))) {
+            throw new IllegalArgumentException(
+                    "--disable cni and kube-proxy need --engine embedded, and one node on a single"
+                            + " host");
         }
         dataDirectory = dataDirectory.toAbsolutePath().normalize();
     }

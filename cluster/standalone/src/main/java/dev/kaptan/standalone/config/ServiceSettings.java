@@ -16,6 +16,7 @@ import dev.kaptan.gateway.GatewayProperties;
 import dev.kaptan.gateway.GatewayProperties.Audit;
 import dev.kaptan.gateway.GatewayProperties.AuditWebhook;
 import dev.kaptan.gateway.GatewayProperties.AuthenticationTokenWebhook;
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.scheduler.boot.SchedulerProperties;
 import dev.kaptan.service.boot.KnownProperties;
@@ -380,6 +381,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
             case NodeEngine.Embedded(var directory, _) ->
                     agent.set(AgentProperties::engineDir, directory)
                             .set(
+                                    AgentProperties::builtInCni,
+                                    options.features().has(BuiltInComponent.CNI))
+                            .set(
                                     AgentProperties::imageSource,
                                     NodeContainerEnvironment.outerEngine());
         }
@@ -398,6 +402,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
     private void addServiceProxy(PropertyBinder<ServiceProxyProperties> proxy) {
         var services = options.services();
         proxy.set(ServiceProxyProperties::enabled, true)
+                .set(
+                        ServiceProxyProperties::allServices,
+                        options.features().has(BuiltInComponent.KUBE_PROXY))
                 .set(ServiceProxyProperties::table, options.ruleTable())
                 .set(
                         ServiceProxyProperties::kubeconfig,

@@ -42,7 +42,8 @@ public sealed interface NodeEngine {
                                     embedded.directory(),
                                     node,
                                     nodeDirectory.resolve("logs"),
-                                    podRange().toString()));
+                                    podRange().toString(),
+                                    true));
         };
     }
 

@@ -4,6 +4,7 @@ import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.controller.ControllerManager;
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.service.RootCause;
@@ -339,6 +340,11 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         if (options.engine() instanceof NodeEngine.Simulated) {
             head +=
                     "Containers are simulated: Pods become ready, but nothing runs in them.%n"
+                            .formatted();
+        }
+        if (!options.features().has(BuiltInComponent.CNI)) {
+            head +=
+                    "Pods wait until you install a CNI plugin, which must also enforce NetworkPolicies.%n"
                             .formatted();
         }
         return nodes.stream()

@@ -53,7 +53,11 @@ final class ContainerRuntimeFactory {
 
     private static CriSettings embedded(AgentProperties properties, Path engine) {
         return EmbeddedEngine.client(
-                engine, properties.nodeName(), logs(properties), properties.clusterCidr());
+                engine,
+                properties.nodeName(),
+                logs(properties),
+                properties.clusterCidr(),
+                properties.builtInCni());
     }
 
     private static CriSettings external(AgentProperties properties, Path socket) {

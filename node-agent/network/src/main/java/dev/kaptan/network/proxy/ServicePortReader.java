@@ -59,6 +59,13 @@ final class ServicePortReader {
                         settings, () -> InterfaceAddresses.allOrEmpty(settings.family()));
     }
 
+    /** Returns whether the host's DNS server or one of its HTTP proxies backs a Service. */
+    boolean hasHostServer(Service service) {
+        var dns = settings.dns();
+        return hostServers.containsKey(ObjectKey.of(service))
+                || (dns != null && dns.address().equals(service.getSpec().getClusterIP()));
+    }
+
     /** Returns the external IPs that a Service specifies but may not use. */
     List<String> rejectedExternalIps(Service service) {
         var desired = addresses(service.getSpec().getExternalIPs(), null);

@@ -87,6 +87,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     private final AtomicBoolean routesChanged = new AtomicBoolean();
     private volatile String routeSources = "";
     private volatile boolean rulesWritten;
+    private volatile boolean allServices = true;
     private boolean firewallRuleInstalled;
 
     /** When the first write stops waiting for HTTP proxies, from {@link System#nanoTime()}. */
@@ -179,6 +180,14 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     @Override
     public List<String> bridgeAddresses() {
         return List.of(settings.bridgeAddress());
+    }
+
+    /**
+     * Leaves Services to another proxy, except those of this host's own servers, which have no
+     * endpoints that it could use. Call it before {@link #start}.
+     */
+    public void yieldServices() {
+        allServices = false;
     }
 
     /**
@@ -394,7 +403,9 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     }
 
     private List<NftElementClaim> claims(ObjectKey key) {
-        var service = services.store().get(key);
+        var cached = services.store().get(key);
+        var service =
+                cached != null && (allServices || ports.hasHostServer(cached)) ? cached : null;
         addressWarnings.setRejectedAddresses(
                 key, service == null ? List.of() : ports.rejectedExternalIps(service));
         addressWarnings.setYieldedPorts(key, ports.yieldedPorts(key));
@@ -409,7 +420,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
 
         health.update(
                 key,
-                ports.healthCheckPort(service),
+                allServices ? ports.healthCheckPort(service) : 0,
                 (int)
                         all.stream()
                                 .flatMap(each -> each.endpoints().stream())

@@ -135,8 +135,10 @@ public final class EmbeddedEngine {
      *
      * @param logs the directory for the node's container logs
      * @param podRanges the cluster's Pod CIDR, or one of each IP family with a comma between them
+     * @param builtInCni false if an add-on provides the CNI configuration
      */
-    public static CriSettings client(Path directory, String node, Path logs, String podRanges) {
+    public static CriSettings client(
+            Path directory, String node, Path logs, String podRanges, boolean builtInCni) {
         var files = new EngineDirectoryLayout(directory);
         var network =
                 new CniSettings.Bridge(
@@ -144,7 +146,8 @@ public final class EmbeddedEngine {
                         files.addresses(),
                         files.bridge(),
                         PodCidrs.parse(podRanges),
-                        files.iptables());
+                        files.iptables(),
+                        builtInCni);
         return CriSettings.of(node, files.socket(), node, logs, network).withCgroup(files.cgroup());
     }
 

@@ -105,7 +105,7 @@ final class TestContainerd implements AutoCloseable {
 
     CriSettings settings(String node) {
         return EmbeddedEngine.client(
-                directory.resolve("e"), node, directory.resolve("logs"), podRange.toString());
+                directory.resolve("e"), node, directory.resolve("logs"), podRange.toString(), true);
     }
 
     /** Returns one of the two nodes. */

@@ -111,7 +111,8 @@ class EmbeddedEngineIT {
         engine.start(line -> {});
         var range = EmbeddedEngine.podRange(engineDirectory());
         var logs = directory.resolve("logs");
-        var client = EmbeddedEngine.client(engineDirectory(), "node-1", logs, range.toString());
+        var client =
+                EmbeddedEngine.client(engineDirectory(), "node-1", logs, range.toString(), true);
         try (var runtime = CriRuntime.connect(client)) {
             runtime.updatePodCidr(List.of(range.first() + "/24"));
             var pod = TestSpecs.pod("hello");

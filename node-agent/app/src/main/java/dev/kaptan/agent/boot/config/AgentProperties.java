@@ -34,6 +34,8 @@ import java.util.Map;
  * @param network name of the bridge shared by the Pods of all nodes on this engine
  * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet; or one of each IP
  *     family, with a comma between them
+ * @param builtInCni false to leave the Pod network of the embedded engine, and NetworkPolicies, to
+ *     an add-on
  * @param nodeLabels labels in addition to the well-known ones
  * @param maxPods maximum number of Pods on the node
  * @param nodesOnEngine number of nodes that share the engine; the host's resources are divided
@@ -75,6 +77,7 @@ public record AgentProperties(
         @DefaultValue("kube-apiserver-kubelet-client") List<String> allowedClients,
         @DefaultValue("kaptan") String network,
         @DefaultValue("10.244.0.0/16") String clusterCidr,
+        @DefaultValue("true") boolean builtInCni,
         @DefaultValue Map<String, String> nodeLabels,
         @DefaultValue("110") int maxPods,
         @DefaultValue("1") int nodesOnEngine,

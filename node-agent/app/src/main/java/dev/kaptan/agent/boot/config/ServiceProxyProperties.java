@@ -29,6 +29,8 @@ import java.util.Set;
  *     the host through the engine and reverts the changes on exit
  * @param readsSecrets whether the {@code kubeconfig} user may read Secrets; otherwise Ingresses are
  *     served without HTTPS
+ * @param allServices false to leave Services to another proxy, except those of the cluster DNS,
+ *     Ingresses and Gateways
  */
 @ConfigurationProperties("kaptan.agent.service-proxy")
 public record ServiceProxyProperties(
@@ -42,7 +44,8 @@ public record ServiceProxyProperties(
         @DefaultValue("false") boolean multiHost,
         @DefaultValue("false") boolean allowExternalTraffic,
         @DefaultValue("false") boolean inContainer,
-        @DefaultValue("true") boolean readsSecrets) {
+        @DefaultValue("true") boolean readsSecrets,
+        @DefaultValue("true") boolean allServices) {
 
     public ServiceProxyProperties {
         nodes = Set.copyOf(nodes);

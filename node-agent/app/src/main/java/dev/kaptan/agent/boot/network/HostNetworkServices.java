@@ -116,7 +116,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         var syncers = new ArrayList<AutoCloseable>();
         for (var settings : proxySettings(properties, agent, dns.port())) {
             var policies =
-                    view == null
+                    view == null || !agent.builtInCni()
                             ? null
                             : new NetworkPolicyRuleSource(
                                     informers, view::informers, settings, events::warning, clock);
@@ -132,6 +132,9 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                             new WarningEventReporter(events::warning, clock));
             if (properties.multiHost()) {
                 proxy.advertise(agent.address());
+            }
+            if (!properties.allServices()) {
+                proxy.yieldServices();
             }
             proxy.start();
             var routes =

@@ -78,6 +78,10 @@ public final class CniBridgeNetwork implements CniNetwork {
     private void configure(PodCidrs podCidr) {
         Path file = settings.configDirectory().resolve(CONFIG_FILE);
         try {
+            if (!settings.attachesPods()) {
+                Files.deleteIfExists(file);
+                return;
+            }
             String existing = Files.exists(file) ? read(file) : "";
             String text =
                     BridgeCniConfig.keepingChainedPlugins(
@@ -99,7 +103,7 @@ public final class CniBridgeNetwork implements CniNetwork {
             var first = files.filter(CniBridgeNetwork::isConfiguration).min(Path::compareTo);
             if (first.isPresent() && !read(first.get()).contains(settings.bridge())) {
                 throw networkFailure(
-                        "/etc/cni/net.d/%s replaces the Pod network, but only chained CNI plugins are supported"
+                        "/etc/cni/net.d/%s replaces the Pod network, which needs kaptan up --disable cni"
                                 .formatted(first.get().getFileName()));
             }
         } catch (IOException e) {
@@ -130,15 +134,19 @@ public final class CniBridgeNetwork implements CniNetwork {
                 && !rules.stream().allMatch(BridgeIptablesRules::canMapPorts)) {
             throw networkFailure("host ports require the iptables command on this host");
         }
-        requireBridgeInUse();
+        if (settings.attachesPods()) {
+            requireBridgeInUse();
+        }
         rules.forEach(BridgeIptablesRules::ensurePeriodically);
     }
 
     @Override
     public boolean isCurrent(String address) {
         PodCidrs now = range.get();
-        return now != null
-                && now.ranges().stream().anyMatch(each -> each.contains(IpAddress.parse(address)));
+        return !settings.attachesPods()
+                || (now != null
+                        && now.ranges().stream()
+                                .anyMatch(each -> each.contains(IpAddress.parse(address))));
     }
 
     private static ContainerRuntimeException networkFailure(String message) {

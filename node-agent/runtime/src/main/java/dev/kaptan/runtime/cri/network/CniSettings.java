@@ -20,13 +20,16 @@ public sealed interface CniSettings {
      * @param clusterCidr the bridge's subnets; the first address of each is the host's
      * @param iptables the iptables program; a bare name is looked up on the {@code PATH}. ip6tables
      *     is beside it
+     * @param attachesPods false if an add-on provides the CNI configuration. The bridge then only
+     *     carries the address of the host's servers
      */
     record Bridge(
             Path configDirectory,
             Path addressDirectory,
             String bridge,
             PodCidrs clusterCidr,
-            Path iptables)
+            Path iptables,
+            boolean attachesPods)
             implements CniSettings {
 
         public Bridge {

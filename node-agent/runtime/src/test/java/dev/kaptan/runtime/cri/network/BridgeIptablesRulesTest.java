@@ -46,7 +46,8 @@ class BridgeIptablesRulesTest {
                                 directory,
                                 "br0",
                                 PodCidrs.parse("10.244.0.0/16"),
-                                iptables),
+                                iptables,
+                                true),
                         IpPrefix.parse("10.244.0.0/16"));
         rules.ensurePeriodically();
         Files.writeString(iptables, COMMAND);
