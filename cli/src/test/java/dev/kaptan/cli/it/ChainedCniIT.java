@@ -110,7 +110,7 @@ class ChainedCniIT {
                     .contains("one node on a single host");
             host.kaptan("up", "--engine=embedded", "--disable=cni,kube-proxy");
             startInstaller(host);
-            isRejected(host, "early", "cni plugin not initialized");
+            isRejected(host, "early", "no CNI plugin has written");
 
             inInstaller(
                     host,

@@ -96,12 +96,16 @@ public final class CniBridgeNetwork implements CniNetwork {
 
     /**
      * containerd uses the first configuration by name. NetworkPolicies hold only on the bridge, so
-     * that must be ours, or a copy with more plugins.
+     * that must be ours, or a copy with more plugins. Without any, containerd leaves a sandbox that
+     * it cannot remove.
      */
-    private void requireBridgeInUse() {
+    private void requireConfiguration() {
         try (var files = Files.list(settings.configDirectory())) {
             var first = files.filter(CniBridgeNetwork::isConfiguration).min(Path::compareTo);
-            if (first.isPresent() && !read(first.get()).contains(settings.bridge())) {
+            if (first.isEmpty()) {
+                throw networkFailure("no CNI plugin has written a configuration to /etc/cni/net.d");
+            }
+            if (settings.attachesPods() && !read(first.get()).contains(settings.bridge())) {
                 throw networkFailure(
                         "/etc/cni/net.d/%s replaces the Pod network, which needs kaptan up --disable cni"
                                 .formatted(first.get().getFileName()));
@@ -134,9 +138,7 @@ public final class CniBridgeNetwork implements CniNetwork {
                 && !rules.stream().allMatch(BridgeIptablesRules::canMapPorts)) {
             throw networkFailure("host ports require the iptables command on this host");
         }
-        if (settings.attachesPods()) {
-            requireBridgeInUse();
-        }
+        requireConfiguration();
         rules.forEach(BridgeIptablesRules::ensurePeriodically);
     }
 
