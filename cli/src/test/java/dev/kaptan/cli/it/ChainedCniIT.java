@@ -19,6 +19,8 @@ import java.time.Duration;
 /** A Pod installs CNI plugins in the way of a service mesh's node agent, or of a Pod network. */
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
+@Tag("robustness")
+@Tag("executable")
 class ChainedCniIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -99,7 +101,6 @@ class ChainedCniIT {
     }
 
     @Test
-    @Tag("robustness")
     void anotherNetworkAndUpstreamsKubeProxyTakeOver() throws IOException {
         try (var host = new SimulatedHost("laptop", "192.0.2.1", scratch.resolve("data"));
                 var network = new SimulatedRouter()) {

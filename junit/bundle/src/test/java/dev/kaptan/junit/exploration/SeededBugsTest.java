@@ -9,7 +9,7 @@ import org.opentest4j.TestAbortedException;
 
 import java.time.Duration;
 
-@Tag("integration")
+@Tag("robustness")
 class SeededBugsTest {
 
     @ParameterizedTest

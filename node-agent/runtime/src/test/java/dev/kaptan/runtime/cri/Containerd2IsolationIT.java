@@ -4,6 +4,7 @@ import dev.kaptan.runtime.IsolationContract;
 import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 @NeedsNewestEngines
+@Tag("robustness")
 class Containerd2IsolationIT extends IsolationContract {
 
     private static TestContainerd containerd;

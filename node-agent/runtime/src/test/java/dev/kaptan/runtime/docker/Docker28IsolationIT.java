@@ -4,10 +4,12 @@ import dev.kaptan.runtime.IsolationContract;
 import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
+@Tag("robustness")
 class Docker28IsolationIT extends IsolationContract {
 
     private static TestDockerEngine dockerd;
