@@ -160,6 +160,11 @@ class SwaggerUiTest {
                                 + verb
                                 + "AppsV1NamespacedDeployment"));
         browser.awaitValue("Boolean(" + BODY + ")", "true");
+        // Execute does nothing while a required parameter is empty.
+        browser.awaitValue(
+                "[...document.querySelectorAll('.is-open tr[data-param-in=path] input')].every(e =>"
+                    + " e.value)",
+                "true");
     }
 
     private static void execute(HeadlessBrowser browser, String status) throws Exception {

@@ -158,9 +158,44 @@ public final class HeadlessBrowser implements AutoCloseable {
         }
     }
 
-    /** Waits until the element exists and is clickable, then clicks it. */
+    /** Discards the next click unless it reaches the element that the argument selects. */
+    private static final String GUARD_CLICK =
+            """
+            window.clickGuard?.abort();
+            window.clickGuard = new AbortController();
+            window.clickMissed = false;
+            addEventListener("click", event => {
+              if (event.isTrusted && event.detail && !event.target.closest(arguments[0])) {
+                window.clickMissed = true;
+                event.preventDefault();
+                event.stopImmediatePropagation();
+              }
+            }, { capture: true, once: true, signal: window.clickGuard.signal });
+            """;
+
+    /**
+     * Waits until the element exists and is clickable, then clicks it. WebDriver clicks where the
+     * element was a moment ago, so a click that misses on a scrolling page is repeated.
+     */
     public void click(String selector) throws IOException, InterruptedException {
-        retry(() -> inSession(element(selector) + "/click", JSON.createObjectNode()));
+        var guard = text("script", GUARD_CLICK);
+        guard.putArray("args").add(selector);
+        retry(() -> {
+            inSession("execute/sync", guard);
+            inSession(element(selector) + "/click", JSON.createObjectNode());
+            if (clickMissed()) {
+
+                throw new AssertionError("the click missed " + selector);
+            }
+        });
+    }
+
+    private boolean clickMissed() throws IOException, InterruptedException {
+        try {
+            return evaluate("window.clickMissed").equals("true");
+        } catch (WebDriverException navigating) {
+            return false;
+        }
     }
 
     public void type(String selector, String text) throws IOException, InterruptedException {
