@@ -38,7 +38,7 @@ selectableFields:
 - {label: spec.hostNetwork, otherwise: "false"}
 - {label: status.phase}
 - {label: status.podIP}
-- {label: status.podIPs, paths: [status.podIP]}
+- {label: status.podIPs, paths: []} # upstream accepts it, and gives it no value
 - {label: status.nominatedNodeName}
 types:
   PodSpec:

@@ -10,6 +10,7 @@ import dev.kaptan.helpers.net.IpPrefix;
 import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.junit.jupiter.api.Tag;
@@ -84,6 +85,29 @@ class IpFamilyClusterTest {
         var service = client.services().inNamespace("default").withName("web").get().getSpec();
         assertThat(service.getIpFamilies()).isEqualTo(families);
         assertThat(service.getClusterIPs()).hasSameSizeAs(families);
+
+        var dryRun =
+                new ServiceBuilder()
+                        .withNewMetadata()
+                        .withName("dry")
+                        .endMetadata()
+                        .withNewSpecLike(service)
+                        .withClusterIP(null)
+                        .withClusterIPs(List.of())
+                        .endSpec()
+                        .build();
+        assertThat(
+                        client.resource(dryRun)
+                                .inNamespace("default")
+                                .dryRun()
+                                .create()
+                                .getSpec()
+                                .getClusterIPs())
+                .hasSameSizeAs(families)
+                .allMatch(ip -> ip.endsWith(".0.0") || ip.endsWith("::"));
+        var pods = client.pods().inNamespace("default");
+        assertThat(pods.withField("status.podIP", status.getPodIP()).list().getItems()).hasSize(1);
+        assertThat(pods.withField("status.podIPs", status.getPodIP()).list().getItems()).isEmpty();
     }
 
     /** Returns the Service's endpoints, IPv4 first. */

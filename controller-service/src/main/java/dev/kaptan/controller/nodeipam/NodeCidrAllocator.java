@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/** Splits a cluster CIDR into equally sized Node CIDRs. Has no side effects. */
+/** Splits a cluster CIDR into equally sized Node CIDRs. Not thread-safe. */
 final class NodeCidrAllocator {
     /** Nodes get ranges from the first 2^16, which is upstream's limit for IPv6. */
     private static final int MAX_INDEX_BITS = 16;
@@ -15,6 +15,8 @@ final class NodeCidrAllocator {
 
     /** Upstream's node-cidr-mask-size, which is 254 Pods per Node for IPv4. */
     private final int nodePrefix;
+
+    private int next;
 
     NodeCidrAllocator(IpPrefix cluster) {
         nodePrefix = cluster.family().select(24, 64);
@@ -25,10 +27,15 @@ final class NodeCidrAllocator {
         this.cluster = cluster;
     }
 
-    /** Returns the first free CIDR, or null if all are in use. */
-    @Nullable String firstFree(Set<String> taken) {
-        for (int i = 0; i < 1 << Math.min(nodePrefix - cluster.prefix(), MAX_INDEX_BITS); i++) {
-            var range = cluster.subnet(nodePrefix, i).toString();
+    /**
+     * Returns the next free CIDR in rotation, or null if all are in use. A deleted Node's Pods may
+     * still run, so its CIDR is reused last.
+     */
+    @Nullable String nextFree(Set<String> taken) {
+        int count = 1 << Math.min(nodePrefix - cluster.prefix(), MAX_INDEX_BITS);
+        for (int i = 0; i < count; i++) {
+            var range = cluster.subnet(nodePrefix, next).toString();
+            next = (next + 1) % count;
             if (!taken.contains(range)) {
                 return range;
             }

@@ -62,7 +62,7 @@ public final class NodeIpamController implements ControlLoop {
             assigned.remove(name);
             return ReconcileResult.done();
         }
-        var cidrs = assigned.containsKey(name) ? assigned.get(name) : firstFree();
+        var cidrs = assigned.containsKey(name) ? assigned.get(name) : nextFree();
         if (cidrs.size() < ranges.size()) {
             context.events()
                     .normal(
@@ -82,13 +82,13 @@ public final class NodeIpamController implements ControlLoop {
     }
 
     /** Returns a free CIDR of each family that has one. */
-    private List<String> firstFree() {
+    private List<String> nextFree() {
         var taken = new HashSet<String>();
         assigned.values().forEach(taken::addAll);
         nodes.store().list().stream()
                 .filter(NodeIpamController::hasPodCidr)
                 .forEach(node -> taken.addAll(node.getSpec().getPodCIDRs()));
-        return ranges.stream().flatMap(range -> Stream.ofNullable(range.firstFree(taken))).toList();
+        return ranges.stream().flatMap(range -> Stream.ofNullable(range.nextFree(taken))).toList();
     }
 
     private static boolean hasPodCidr(Node node) {

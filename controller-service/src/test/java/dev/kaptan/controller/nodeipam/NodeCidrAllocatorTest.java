@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 class NodeCidrAllocatorTest {
 
@@ -17,12 +18,20 @@ class NodeCidrAllocatorTest {
     void everyNodeGetsItsOwnCidrUntilAllAreInUse() {
         var ranges = new NodeCidrAllocator(IpPrefix.parse("10.244.0.0/22"));
         var taken = new HashSet<String>();
-        for (var range = ranges.firstFree(taken); range != null; range = ranges.firstFree(taken)) {
+        for (var range = ranges.nextFree(taken); range != null; range = ranges.nextFree(taken)) {
             taken.add(range);
         }
         assertThat(taken)
                 .containsExactlyInAnyOrder(
                         "10.244.0.0/24", "10.244.1.0/24", "10.244.2.0/24", "10.244.3.0/24");
+    }
+
+    @Test
+    void aFreedCidrIsReusedLast() {
+        var ranges = new NodeCidrAllocator(IpPrefix.parse("10.244.0.0/23"));
+
+        assertThat(Stream.generate(() -> ranges.nextFree(Set.of())).limit(3))
+                .containsExactly("10.244.0.0/24", "10.244.1.0/24", "10.244.0.0/24");
     }
 
     @Test
@@ -47,7 +56,7 @@ class NodeCidrAllocatorTest {
     @Test
     void aNodeGetsAnIpv6RangeOf64Bits() {
         var ranges = new NodeCidrAllocator(IpPrefix.parse("fd00:10:244::/63"));
-        assertThat(ranges.firstFree(Set.of("fd00:10:244::/64"))).isEqualTo("fd00:10:244:1::/64");
-        assertThat(ranges.firstFree(Set.of("fd00:10:244::/64", "fd00:10:244:1::/64"))).isNull();
+        assertThat(ranges.nextFree(Set.of("fd00:10:244::/64"))).isEqualTo("fd00:10:244:1::/64");
+        assertThat(ranges.nextFree(Set.of("fd00:10:244::/64", "fd00:10:244:1::/64"))).isNull();
     }
 }

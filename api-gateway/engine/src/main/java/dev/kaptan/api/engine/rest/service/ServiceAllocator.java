@@ -197,6 +197,10 @@ public final class ServiceAllocator implements IpAndPortAllocator {
      */
     private @Nullable String freeAddress(
             ServiceIpRange range, PendingAllocations pendingAllocations) {
+        if (pendingAllocations.dryRun) {
+            // The network address, as in upstream, so that a diff is repeatable.
+            return range.cidr().at(0).toString();
+        }
         int size = range.size();
         int lower = Math.min(Math.max(16, size / 16), 256) % size;
         int start = random.nextInt(size - lower);
