@@ -263,8 +263,13 @@ public final class IpAddress {
     @Override
     public String toString() {
         if (bytes.length == 4) {
-            return "%d.%d.%d.%d"
-                    .formatted(bytes[0] & 255, bytes[1] & 255, bytes[2] & 255, bytes[3] & 255);
+            return (bytes[0] & 255)
+                    + "."
+                    + (bytes[1] & 255)
+                    + "."
+                    + (bytes[2] & 255)
+                    + "."
+                    + (bytes[3] & 255);
         }
         int start = -1;
         int longest = 1;

@@ -1,6 +1,5 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 
 import org.slf4j.Logger;
@@ -31,6 +30,7 @@ final class HostListeningPorts {
 
     private static final String TCP_LISTENS = "0A";
     private static final String UDP_UNCONNECTED = "07";
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
     private final IpFamily family;
     private final Path sockets;
@@ -86,7 +86,7 @@ final class HostListeningPorts {
     private static void add(
             String protocol, List<ListeningSocket> listening, Set<String> own, Set<String> found) {
         for (var each : listening) {
-            (IpAddress.parse(each.address()).unspecified() ? own : Set.of(each.address()))
+            (WILDCARDS.contains(each.address()) ? own : Set.of(each.address()))
                     .forEach(address -> found.add(key(address, protocol, each.port())));
         }
     }
