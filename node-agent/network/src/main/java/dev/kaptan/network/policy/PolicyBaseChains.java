@@ -21,6 +21,12 @@ record PolicyBaseChains() implements NftObject {
      */
     static final String PROXY_CLIENTS = "proxy_clients";
 
+    /**
+     * The set of ingress-isolated Pods' addresses with the ports that admit the HTTP proxy. That of
+     * another node is known by its mark and by a TTL that no forwarded packet can have.
+     */
+    static final String PROXY_BACKENDS = "proxy_backends";
+
     @Override
     public String name() {
         return "policies";
@@ -35,7 +41,9 @@ record PolicyBaseChains() implements NftObject {
           set dns_clients { type ipv4_addr . inet_proto; }
           set proxy_restricted { type ipv4_addr; }
           set proxy_clients { type ipv4_addr . inet_service; flags interval; }
+          set proxy_backends { type ipv4_addr . inet_service; flags interval; }
           chain arrive {
+            meta mark and %3$s != 0 ip ttl 254 ip daddr . tcp dport @proxy_backends accept
             ip daddr vmap @arriving
           }
           chain leave {
@@ -63,7 +71,7 @@ record PolicyBaseChains() implements NftObject {
           }
         }
         """
-                .formatted(table, NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY);
+                .formatted(table, NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY, NftSyntax.FROM_OTHER_NODE);
     }
 
     @Override
@@ -76,6 +84,7 @@ record PolicyBaseChains() implements NftObject {
         delete set %1$s proxy_restricted
         delete set %1$s proxy_clients
         delete chain %1$s arrive
+        delete set %1$s proxy_backends
         delete chain %1$s leave
         delete map %1$s arriving
         delete map %1$s leaving

@@ -1,6 +1,5 @@
 package dev.kaptan.network.policy;
 
-import dev.kaptan.network.policy.NftIntervalSet.Range;
 import dev.kaptan.network.proxy.NftElement;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftObject;
@@ -234,6 +233,8 @@ final class PolicyPlanner {
         elements.add(new NftElement(direction.map(), pod.address(), "goto " + policyChain.name()));
         if (direction == TrafficDirection.EGRESS) {
             elements.addAll(hostServers(pod, allowed));
+        } else {
+            elements.addAll(proxyPorts(PolicyBaseChains.PROXY_BACKENDS, pod, pod, allowed));
         }
         return new NftElementClaim(direction.map() + " " + pod.address(), elements, needed);
     }
@@ -258,25 +259,26 @@ final class PolicyPlanner {
             }
         }
         elements.add(NftElement.of(PolicyBaseChains.PROXY_RESTRICTED, client.address()));
-        for (var ports : proxyPorts(egress)) {
-            var key = client.address() + " . " + ports.text(BigInteger::toString);
-            elements.add(NftElement.of(PolicyBaseChains.PROXY_CLIENTS, key));
-        }
+        elements.addAll(proxyPorts(PolicyBaseChains.PROXY_CLIENTS, client, proxy, egress));
         return elements;
     }
 
     /**
-     * Returns the ports at which egress rules allow the proxy. Each range is one element for each
-     * Pod, so only the lowest ones count.
+     * Returns the server's ports at which a Pod's rules allow the proxy as a peer. Each range is
+     * one element for each Pod, so only the lowest ones count.
      */
-    private List<Range> proxyPorts(List<PolicyRule> egress) {
+    private List<NftElement> proxyPorts(
+            String set, PolicyPod pod, PolicyPod server, List<PolicyRule> rules) {
         var allowed =
-                egress.stream()
+                rules.stream()
                         .filter(this::hasProxyAsPeer)
-                        .flatMap(rule -> rule.tcpPortsOf(proxy))
+                        .flatMap(rule -> rule.tcpPortsOf(server))
                         .toList();
         return NftIntervalSet.merged(allowed).stream()
                 .limit(PolicyLimits.MAX_PROXY_PORT_RANGES)
+                .map(ports ->
+                        NftElement.of(
+                                set, pod.address() + " . " + ports.text(BigInteger::toString)))
                 .toList();
     }
 

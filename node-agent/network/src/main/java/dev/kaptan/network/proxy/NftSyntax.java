@@ -19,6 +19,12 @@ public final class NftSyntax {
     public static final String ACCEPT_NEIGHBOR_DISCOVERY =
             "ip6 hoplimit 255 icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept";
 
+    /**
+     * The mark on packets from other cluster hosts to local Pods. The next four bits make others
+     * masquerade or drop a packet: the service proxy, CNI's portmap plugin and kube-proxy.
+     */
+    public static final String FROM_OTHER_NODE = "0x800";
+
     private static final Pattern IPV6_LINE = Pattern.compile("(?m)^ *ip6 .*\n");
     private static final Pattern IP = Pattern.compile("(?<!\\S)ip(?= )");
 
@@ -32,6 +38,7 @@ public final class NftSyntax {
         // Unlike ip6 nexthdr, meta l4proto skips extension headers.
         return IP.matcher(script.replace("ip protocol", "meta l4proto"))
                 .replaceAll("ip6")
+                .replace("ip6 ttl", "ip6 hoplimit")
                 .replace("ipv4_addr", "ipv6_addr")
                 .replace("icmp type", "icmpv6 type");
     }

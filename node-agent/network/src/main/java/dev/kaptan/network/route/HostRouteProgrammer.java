@@ -1,6 +1,7 @@
 package dev.kaptan.network.route;
 
 import dev.kaptan.network.proxy.DockerUserChainRule;
+import dev.kaptan.network.proxy.NftSyntax;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ final class HostRouteProgrammer {
     /** Returns the firewall exception for traffic from other cluster hosts to Pods. */
     private static DockerUserChainRule firewall(
             PrivilegedHostAccess host, InterHostNftTable table) {
-        var marked = InterHostNftTable.MARK + "/" + InterHostNftTable.MARK;
+        var marked = NftSyntax.FROM_OTHER_NODE + "/" + NftSyntax.FROM_OTHER_NODE;
         return new DockerUserChainRule(
                 host, table.family(), table.name(), List.of("-m", "mark", "--mark", marked));
     }
@@ -74,9 +75,10 @@ final class HostRouteProgrammer {
                 route(host, "delete", range);
             }
         }
+        boolean mayHaveTunnel = ranges == null ? !before.isEmpty() : !tunnelPeers.isEmpty();
         ranges = desired.ranges();
         var tunnel = desired.tunnel();
-        if (tunnel == null && !before.isEmpty()) {
+        if (tunnel == null && mayHaveTunnel) {
             deleteTunnel();
         }
         boolean open = tunnel != null && ensureTunnel(tunnel, desired.tunnelled());
@@ -149,6 +151,11 @@ final class HostRouteProgrammer {
         var command = new ArrayList<>(List.of("ip", "route", action, range));
         command.addAll(List.of(nextHop));
         command.addAll(List.of("proto", PROTOCOL));
+        if (nextHop.length > 0) {
+            // NetworkPolicies thus tell a host's own packets from those that it forwards (RFC
+            // 5082).
+            command.addAll(List.of("hoplimit", "255"));
+        }
         return host.run(command);
     }
 

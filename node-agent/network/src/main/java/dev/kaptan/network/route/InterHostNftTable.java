@@ -13,12 +13,6 @@ import java.util.TreeSet;
 record InterHostNftTable(String name, String podNetwork) {
 
     /**
-     * The mark on packets from other cluster hosts to local Pods. The next four bits make others
-     * masquerade or drop a packet: the service proxy, CNI's portmap plugin and kube-proxy.
-     */
-    static final String MARK = "0x800";
-
-    /**
      * The table template. It preserves Pod source addresses between hosts by making the source NAT
      * decision before the container engine can masquerade. Packets marked by the service proxy are
      * still masqueraded.
@@ -85,7 +79,7 @@ record InterHostNftTable(String name, String podNetwork) {
                         podNetwork,
                         elements(routePlan.ranges()),
                         hosts(routePlan, family()),
-                        MARK,
+                        NftSyntax.FROM_OTHER_NODE,
                         tunnel == null ? "" : TUNNEL.formatted(tunnel.device()));
         return remove()
                 + NftSyntax.translate(family(), routed)

@@ -2,6 +2,8 @@ package dev.kaptan.network.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.network.proxy.NftSyntax;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +17,6 @@ class InterHostNftTableTest {
         "0xffff0000, Calico and Tailscale"
     })
     void theMarkSharesNoBitWithOtherRulesOnTheHost(String bits, String owner) {
-        assertThat(Long.decode(InterHostNftTable.MARK) & Long.decode(bits)).as(owner).isZero();
+        assertThat(Long.decode(NftSyntax.FROM_OTHER_NODE) & Long.decode(bits)).as(owner).isZero();
     }
 }
