@@ -3,12 +3,14 @@ package dev.kaptan.agent.image;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.embedded.DirectoryLock;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -31,8 +33,8 @@ import java.util.stream.Stream;
  * pulling/} has an intent file for each pull whose record is not written yet. An intent file lists
  * the repository, then the IDs of the images that existed before the pull.
  *
- * <p>Agents that share a container engine must run in one process and share the directory.
- * Thread-safe; methods throw {@link UncheckedIOException} if the directory cannot be used.
+ * <p>Agents that share a container engine must share the directory. Thread-safe; methods throw
+ * {@link UncheckedIOException} if the directory cannot be used.
  */
 public final class ImagePullRecords {
     private static final String ANONYMOUS = "anonymous";
@@ -40,10 +42,7 @@ public final class ImagePullRecords {
     /** Prevents one agent from deleting a pull record that another agent has just written. */
     private static final ReentrantLock WRITING = new ReentrantLock();
 
-    /**
-     * The intent files of this process's running pulls. Any other intent file was left by an
-     * interrupted pull.
-     */
+    /** The intent files of this process's running pulls. Each name starts with the pid. */
     private static final Set<Path> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final ContainerRuntime runtime;
@@ -90,7 +89,7 @@ public final class ImagePullRecords {
      * @throws ContainerRuntimeException if the pull fails
      */
     Image pull(ImageName name, @Nullable PullCredential credential, Set<String> before) {
-        var intent = pulling.resolve(UUID.randomUUID().toString());
+        var intent = pulling.resolve(ProcessHandle.current().pid() + "_" + UUID.randomUUID());
         RUNNING.add(intent);
         try {
             recover();
@@ -133,7 +132,7 @@ public final class ImagePullRecords {
      */
     private void recover() throws IOException {
         for (var file : list(pulling)) {
-            var intent = RUNNING.contains(file) ? List.<String>of() : read(file);
+            var intent = isRunning(file) ? List.<String>of() : read(file);
             for (var image : intent.isEmpty() ? List.<Image>of() : runtime.images()) {
                 if (!intent.contains(image.id()) && isIn(intent.getFirst(), image.digests())) {
                     grant(image, List.of());
@@ -156,6 +155,25 @@ public final class ImagePullRecords {
                 && (names.isEmpty() || isIn(intent.getFirst(), names));
     }
 
+    /** If a pid has been reused, Pods only pull the image again. */
+    private static boolean isRunning(Path intent) {
+        var pid = intent.getFileName().toString().replaceFirst("_.*", "");
+        return RUNNING.contains(intent)
+                || (pid.matches("\\d+")
+                        && ProcessHandle.of(Long.parseLong(pid))
+                                .filter(process -> !process.equals(ProcessHandle.current()))
+                                .isPresent());
+    }
+
+    private DirectoryLock excludeOtherProcesses() throws IOException {
+        try {
+            return DirectoryLock.acquire(pulled.resolveSibling(""));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
     private static boolean isIn(String repository, List<String> references) {
         return references.stream()
                 .anyMatch(each -> new ImageName(each).repository().equals(repository));
@@ -163,7 +181,7 @@ public final class ImagePullRecords {
 
     private void grant(Image image, List<String> grants) throws IOException {
         WRITING.lock();
-        try {
+        try (var others = excludeOtherProcesses()) {
             var file = record(image.id());
             if (!Files.exists(file) || !read(file).containsAll(grants)) {
                 DurableFiles.append(file, grants);
@@ -176,7 +194,7 @@ public final class ImagePullRecords {
     /** Removes the pull records of images that no longer exist. */
     private void prune(Set<String> present) throws IOException {
         WRITING.lock();
-        try {
+        try (var others = excludeOtherProcesses()) {
             for (var file : list(pulled)) {
                 var id = file.getFileName().toString().replace('-', ':');
                 if (!present.contains(id)

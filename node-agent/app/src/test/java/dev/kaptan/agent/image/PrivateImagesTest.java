@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -104,6 +106,19 @@ class PrivateImagesTest {
                 .isInstanceOfSatisfying(
                         ImagePullException.class,
                         e -> assertThat(e.reason()).isEqualTo("ErrImageNeverPull"));
+    }
+
+    @Test
+    void anImageThatAnotherProcessIsPullingIsNotPublic() throws IOException {
+        long other = ProcessHandle.current().parent().orElseThrow().pid();
+        Files.writeString(
+                Files.createDirectory(directory.resolve("pulling")).resolve(other + "_1"),
+                "r.example/app\n");
+        assertDenied(TAG);
+
+        present = PULLED;
+
+        assertDenied(TAG);
     }
 
     @Test

@@ -12,12 +12,12 @@ import java.time.Duration;
  * A file lock that keeps a running cluster and the update command from changing the same programs
  * concurrently.
  */
-record DirectoryLock(FileChannel channel) implements AutoCloseable {
+public record DirectoryLock(FileChannel channel) implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Locks a directory, creating it if needed. Waits while another process holds the lock. */
-    static DirectoryLock acquire(Path directory) throws IOException, InterruptedException {
+    public static DirectoryLock acquire(Path directory) throws IOException, InterruptedException {
         var file = Files.createDirectories(directory).resolve("lock");
         var lock =
                 new DirectoryLock(

@@ -42,7 +42,10 @@ public final class LocalImageImporter {
     /** How long the CRI may take to notice an import. */
     private static final Duration VISIBLE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** One lock for each image reference, shared by the nodes of this process. */
+    /**
+     * One lock for each image reference, for the nodes of this process. A file lock excludes the
+     * others.
+     */
     private static final Map<String, ReentrantLock> IMPORTS = new ConcurrentHashMap<>();
 
     private final OuterEngine docker;
@@ -87,7 +90,10 @@ public final class LocalImageImporter {
         }
         var lock = IMPORTS.computeIfAbsent(reference, any -> new ReentrantLock());
         lock.lock();
-        try {
+        try (var others =
+                DirectoryLock.acquire(
+                        files.directory()
+                                .resolve("importing/%08x".formatted(reference.hashCode())))) {
             importIfChanged(reference, records.resolve(source.id().replace(':', '-')), onImport);
             return null;
         } catch (IOException e) {
