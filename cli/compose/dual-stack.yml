@@ -9,7 +9,6 @@ services:
     environment:
       KAPTAN_CONTROLLER_CLUSTER_CIDR: &pods 10.245.0.0/17,fd00:10:245::/57
   agent:
-    sysctls: {net.ipv6.conf.all.disable_ipv6: 0}
     environment:
       KAPTAN_AGENT_NODE_ADDRESS: 10.245.0.1,fd00:10:245::1
       KAPTAN_AGENT_CLUSTER_CIDR: *pods

@@ -273,6 +273,27 @@ class DockerDesktopIT {
         succeed("kaptan kubectl get configmap acknowledged && kaptan status");
     }
 
+    @Test
+    @Order(10)
+    void aDualStackClusterPublishesAPodOfItsSecondNode() {
+        succeed(
+                """
+                kaptan reset --force
+                kaptan up --port %d --nodes 2 --ip-family dual
+                kaptan kubectl run box --image=busybox:1.36 --overrides='{"spec": {"nodeName": "node-2"}}' -- httpd -f
+                kaptan kubectl expose pod box --type=LoadBalancer --port=%d --target-port=80 \\
+                    --overrides='{"spec": {"ipFamilyPolicy": "RequireDualStack", "ipFamilies": ["IPv6", "IPv4"]}}'
+                """
+                        .formatted(apiPort, webPort));
+
+        awaitOutput(CURL + "localhost:" + webPort + "/etc/hosts", "fd00:");
+        var address = succeed("kaptan kubectl get service box -o jsonpath={.spec.clusterIP}");
+        awaitOutput(
+                "kaptan kubectl exec box -- wget -qO- 'http://[%s]:%d/etc/hosts'"
+                        .formatted(address, webPort),
+                "localhost");
+    }
+
     private static String engineContents() {
         return succeed("docker ps -aq && docker volume ls -q && docker network ls -q");
     }

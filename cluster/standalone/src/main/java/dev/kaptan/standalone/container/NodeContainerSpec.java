@@ -42,11 +42,10 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
                         setting.flag() + " is not supported for a cluster in a container");
             }
         }
-        if (config.isSet(ClusterSetting.IP_FAMILY)
-                && !"ipv4".equals(config.get(ClusterSetting.IP_FAMILY))) {
+        if ("ipv6".equals(config.get(ClusterSetting.IP_FAMILY))) {
             throw new IllegalArgumentException(
-                    "--ip-family %s is not supported for a cluster in a container"
-                            .formatted(config.get(ClusterSetting.IP_FAMILY)));
+                    "--ip-family ipv6 is not supported for a cluster in a container, which"
+                            + " publishes its ports over IPv4: use dual");
         }
         var variables = new TreeMap<>(environment);
         variables.keySet().removeIf(name -> !name.matches(SETTINGS));

@@ -79,6 +79,9 @@ record PortPlanner(boolean loadBalancers) {
         if (claim.forward().protocol().equals("SCTP")) {
             return "only TCP and UDP are supported";
         }
+        if (IpAddress.isIpv6(claim.forward().clusterIp())) {
+            return "the Service has no IPv4 cluster IP";
+        }
         if (Collections.frequency(owners.values(), nameOf(claim.service())) == MAX_PER_SERVICE) {
             return "a Service can publish at most " + MAX_PER_SERVICE + " ports";
         }
@@ -115,7 +118,10 @@ record PortPlanner(boolean loadBalancers) {
                         new PortForward(
                                 port.getProtocol(),
                                 hostPort,
-                                service.getSpec().getClusterIP(),
+                                service.getSpec().getClusterIPs().stream()
+                                        .filter(IpAddress::isIpv4)
+                                        .findFirst()
+                                        .orElse(service.getSpec().getClusterIP()),
                                 port.getPort()));
             }
         }

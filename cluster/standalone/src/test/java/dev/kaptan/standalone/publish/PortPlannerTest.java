@@ -66,6 +66,20 @@ class PortPlannerTest {
     }
 
     @Test
+    void aPortLeadsToTheIpv4ClusterIp() {
+        var dual = service(1, "NodePort", port("TCP", 80, 30001));
+        dual.getSpec().setClusterIP("fd00::1");
+        dual.getSpec().setClusterIPs(List.of("fd00::1", "10.96.0.1"));
+        var single = service(2, "NodePort", port("TCP", 80, 30002));
+        single.getSpec().setClusterIP("fd00::2");
+
+        var claims = planner.plan(List.of(dual, single), Set.of());
+
+        assertThat(granted(claims)).containsExactly("30001/TCP 10.96.0.1:80");
+        assertThat(claims.getLast().refusal()).contains("no IPv4 cluster IP");
+    }
+
+    @Test
     void theLoadBalancerOfAnotherControllerGetsOnlyItsNodePort() {
         var plain = service(1, "LoadBalancer", port("TCP", 80, 30001));
         var withClass =
