@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.standalone.platform.ShellQuoting;
+import dev.kaptan.helpers.text.ShellQuoting;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;

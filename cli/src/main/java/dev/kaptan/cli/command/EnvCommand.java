@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.platform.ShellQuoting;
+import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 
 import picocli.CommandLine.Command;

@@ -3,8 +3,8 @@ package dev.kaptan.cli.command;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.envtest.EnvtestAssets;
 import dev.kaptan.cli.envtest.VersionSelector;
+import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.platform.ShellQuoting;
 import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.jspecify.annotations.Nullable;

@@ -13,9 +13,9 @@ import dev.kaptan.exploration.report.HtmlReport;
 import dev.kaptan.exploration.report.JunitXmlReport;
 import dev.kaptan.exploration.report.TextReport;
 import dev.kaptan.exploration.run.RunSettings;
+import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.platform.ShellQuoting;
 
 import org.jspecify.annotations.Nullable;
 

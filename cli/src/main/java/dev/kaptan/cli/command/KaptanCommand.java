@@ -78,6 +78,7 @@ public final class KaptanCommand implements Runnable {
                     RunClusterCommand.class,
                     RunStoreCommand.class,
                     RunNodeAgentCommand.class,
+                    RunLocalNodeCommand.class,
                     AwaitCommand.class,
                     ServiceAddressCommand.class,
                     PkiCommand.class);

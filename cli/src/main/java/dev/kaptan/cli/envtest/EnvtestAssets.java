@@ -1,10 +1,10 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.platform.ShellQuoting;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

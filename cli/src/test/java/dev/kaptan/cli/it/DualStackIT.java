@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
-import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +52,11 @@ class DualStackIT {
             kind: Service
             metadata: {name: web}
             spec: {type: LoadBalancer, ipFamilyPolicy: PreferDualStack, selector: {app: web}, ports: [{port: 80}]}
+            ---
+            apiVersion: networking.k8s.io/v1
+            kind: Ingress
+            metadata: {name: web}
+            spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}
             """;
 
     private static final String POLICY =
@@ -83,9 +86,9 @@ class DualStackIT {
         try (var host = host("laptop", "192.0.2.1");
                 var network = new SimulatedRouter()) {
             host.plugInto(network);
-            host.kaptan("up", "--engine=embedded", "--ip-family=" + option);
-            host.kaptan("load", busybox());
-            carriesTraffic(host, "node-1", families);
+            host.kaptan("up", "--engine=embedded", "--nodes=2", "--ip-family=" + option);
+            host.kaptan("load", SimulatedHost.saveBusybox(scratch));
+            carriesTraffic(host, "node-2", families);
             assertThat(host.shell("sysctl -n net.ipv6.conf.lan.accept_ra")).startsWith("2");
             resetLeavesNothing(host);
         }
@@ -101,7 +104,9 @@ class DualStackIT {
                 var docker = host.startShell(daemon + " 2>&1")) {
             host.plugInto(network);
             docker.awaitOutput("API listen on", TIMEOUT);
-            host.shell("docker -H %s load -i %s".formatted(socket, busybox()));
+            host.shell(
+                    "docker -H %s load -i %s"
+                            .formatted(socket, SimulatedHost.saveBusybox(scratch)));
             try {
                 host.kaptan("up", "--engine=" + socket, "--ip-family=dual");
                 carriesTraffic(host, "node-1", IpFamily.values());
@@ -130,8 +135,8 @@ class DualStackIT {
 
             second.shell("ip address add 2001:db8::2/64 dev lan nodad");
             second.tryJoin(command, "--token", "--engine=embedded").orThrow();
-            first.kaptan("load", busybox());
-            second.kaptan("load", busybox());
+            first.kaptan("load", SimulatedHost.saveBusybox(scratch));
+            second.kaptan("load", SimulatedHost.saveBusybox(scratch));
             carriesTraffic(first, "second", IpFamily.values());
             resetLeavesNothing(second);
         }
@@ -139,8 +144,9 @@ class DualStackIT {
 
     private void carriesTraffic(SimulatedHost host, String node, IpFamily... families)
             throws IOException {
-        apply(host, WORKLOAD.formatted(node));
-        kubectl(host, "wait", "--for=condition=Ready", "pod", "--all", "--timeout=3m").orThrow();
+        host.apply(WORKLOAD.formatted(node));
+        host.plainKubectl("wait", "--for=condition=Ready", "pod", "--all", "--timeout=3m")
+                .orThrow();
         var pod = addresses(host, "pod/web", "status.podIPs[*].ip", families);
         var service = addresses(host, "service/web", "spec.clusterIPs[*]", families);
         var balancer =
@@ -148,11 +154,19 @@ class DualStackIT {
         var nodes = addresses(host, "pod/web", "status.hostIPs[*].ip", families);
 
         assertThat(
-                        kubectl(host, "exec", "web", "--", "sh", "-c", "echo $IPS; cat /etc/hosts")
+                        host.plainKubectl(
+                                        "exec",
+                                        "web",
+                                        "--",
+                                        "sh",
+                                        "-c",
+                                        "echo $IPS; cat /etc/hosts")
                                 .orThrow())
                 .startsWith(String.join(",", pod))
                 .contains(pod.stream().map(ip -> ip + "\tweb").toList());
-        Stream.of(pod, service, balancer).forEach(each -> requests(host, each, 80, "served"));
+        var ingress = addresses(host, "ingress/web", "status.loadBalancer.ingress[*].ip", families);
+        Stream.of(pod, service, balancer, ingress)
+                .forEach(each -> requests(host, each, 80, "served"));
         requests(host, nodes, 8080, "served");
         inClient(host, "nslookup web.default.svc.cluster.local", service);
         inClient(
@@ -160,9 +174,9 @@ class DualStackIT {
                 "nc -w 2 kubernetes.default 443 </dev/null && echo reached",
                 List.of("reached"));
 
-        apply(host, POLICY);
+        host.apply(POLICY);
         requests(host, pod, 80, "failed");
-        kubectl(host, "label", "pod", "client", "trusted=yes").orThrow();
+        host.plainKubectl("label", "pod", "client", "trusted=yes").orThrow();
         requests(host, pod, 80, "served");
     }
 
@@ -172,7 +186,9 @@ class DualStackIT {
                 TestCluster.eventually(
                         path,
                         TIMEOUT,
-                        () -> kubectl(host, "get", object, "-o=jsonpath={." + path + "}").orThrow(),
+                        () ->
+                                host.plainKubectl("get", object, "-o=jsonpath={." + path + "}")
+                                        .orThrow(),
                         text -> !text.isEmpty());
         var addresses = List.of(found.split(" "));
         assertThat(addresses).map(IpFamily::of).containsExactly(families);
@@ -192,7 +208,7 @@ class DualStackIT {
         TestCluster.eventually(
                 expected.toString(),
                 TIMEOUT,
-                () -> kubectl(host, "exec", "client", "--", "sh", "-fc", script).output(),
+                () -> host.plainKubectl("exec", "client", "--", "sh", "-fc", script).output(),
                 output -> expected.stream().allMatch(output::contains));
     }
 
@@ -204,27 +220,5 @@ class DualStackIT {
 
     private SimulatedHost host(String name, String address) {
         return new SimulatedHost(name, address, scratch.resolve(name));
-    }
-
-    private String busybox() {
-        var archive = scratch.resolve("busybox.tar").toString();
-        ExternalCommand.of("docker", "save", "-o", archive, "busybox:1.36").run(TIMEOUT).orThrow();
-        return archive;
-    }
-
-    private void apply(SimulatedHost host, String manifest) throws IOException {
-        kubectl(
-                        host,
-                        "apply",
-                        "-f",
-                        Files.writeString(scratch.resolve("m.yaml"), manifest).toString())
-                .orThrow();
-    }
-
-    /** Unlike {@link SimulatedHost#kubectl}, starts no JVM. */
-    private static ExternalCommand.Result kubectl(SimulatedHost host, String... args) {
-        var command =
-                Stream.of("kubectl", "--kubeconfig=" + host.dataDirectory().resolve("kubeconfig"));
-        return host.run(Stream.concat(command, Stream.of(args)).toList());
     }
 }

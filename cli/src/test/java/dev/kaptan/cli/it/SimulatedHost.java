@@ -2,6 +2,7 @@ package dev.kaptan.cli.it;
 
 import dev.kaptan.testing.ExternalCommand;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,6 +137,28 @@ final class SimulatedHost implements AutoCloseable {
                         .filter(each -> each.contains("kaptan join ") && each.contains(text));
         var words = Stream.of(line.toList().getLast().strip().split(" ")).skip(2);
         return tryKaptan("join", Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** Writes an archive of busybox:1.36 to a directory, and returns its path. */
+    static String saveBusybox(Path directory) {
+        var archive = directory.resolve("busybox.tar").toString();
+        ExternalCommand.of("docker", "save", "-o", archive, "busybox:1.36").run(TIMEOUT).orThrow();
+        return archive;
+    }
+
+    void apply(String manifest) throws IOException {
+        plainKubectl(
+                        "apply",
+                        "-f",
+                        Files.writeString(dataDirectory.resolveSibling(name + ".yaml"), manifest)
+                                .toString())
+                .orThrow();
+    }
+
+    /** Runs kubectl without starting a JVM. */
+    ExternalCommand.Result plainKubectl(String... args) {
+        var command = Stream.of("kubectl", "--kubeconfig=" + dataDirectory.resolve("kubeconfig"));
+        return run(Stream.concat(command, Stream.of(args)).toList());
     }
 
     Path dataDirectory() {

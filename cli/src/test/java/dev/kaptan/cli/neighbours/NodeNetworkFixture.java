@@ -59,7 +59,11 @@ final class NodeNetworkFixture implements AutoCloseable {
                         informers,
                         null,
                         new NodeDnsServer.Settings(
-                                "cluster.local", "10.244.0.1", Path.of("/dev/null"), null),
+                                "cluster.local",
+                                "10.244.0.1",
+                                "10.244.0.1",
+                                Path.of("/dev/null"),
+                                null),
                         events::warning);
         var settings =
                 new ProxySettings(

@@ -56,33 +56,51 @@ public final class BridgeDevice {
     }
 
     /**
-     * Creates a bridge and gives it the first address of each range. The MAC address is pinned,
-     * because the kernel would otherwise change it as Pods come and go, which briefly disconnects
-     * the other Pods.
+     * Creates a bridge, gives it the first address of each range, and turns on IP forwarding, which
+     * node ports need even on a node without Pods. The MAC address is pinned, because the kernel
+     * would otherwise change it as Pods come and go, which briefly disconnects the other Pods.
      *
      * @return false if a bridge of that name exists or it cannot be created
      */
     public static boolean create(String name, List<IpPrefix> ranges) {
         return withInterface(
-                name,
-                (request, kernel) ->
-                        kernel.call(SIOCBRADDBR)
-                                && kernel.call(SIOCGIFHWADDR)
-                                && kernel.call(SIOCSIFHWADDR)
-                                && ranges.stream()
-                                        .allMatch(range ->
-                                                range.family() == IpFamily.IPV4
-                                                        ? addIpv4(
-                                                                request,
-                                                                kernel,
-                                                                Ipv4Cidr.parse(range.toString()))
-                                                        : kernel.call(SIOCGIFINDEX)
-                                                                && addIpv6(
-                                                                        name,
-                                                                        request.getInt(VALUE),
-                                                                        range))
-                                && kernel.call(SIOCGIFFLAGS)
-                                && kernel.call(up(request)));
+                        name,
+                        (request, kernel) ->
+                                kernel.call(SIOCBRADDBR)
+                                        && kernel.call(SIOCGIFHWADDR)
+                                        && kernel.call(SIOCSIFHWADDR)
+                                        && ranges.stream()
+                                                .allMatch(range ->
+                                                        range.family() == IpFamily.IPV4
+                                                                ? addIpv4(
+                                                                        request,
+                                                                        kernel,
+                                                                        Ipv4Cidr.parse(
+                                                                                range.toString()))
+                                                                : kernel.call(SIOCGIFINDEX)
+                                                                        && addIpv6(
+                                                                                name,
+                                                                                request.getInt(
+                                                                                        VALUE),
+                                                                                range))
+                                        && kernel.call(SIOCGIFFLAGS)
+                                        && kernel.call(up(request)))
+                && ranges.stream().allMatch(BridgeDevice::enableForwarding);
+    }
+
+    private static boolean enableForwarding(IpPrefix range) {
+        var file =
+                Path.of(
+                        "/proc/sys/net",
+                        range.family().select("ipv4/ip_forward", "ipv6/conf/all/forwarding"));
+        try {
+            if (Files.readAllLines(file).contains("0")) {
+                Files.writeString(file, "1");
+            }
+            return true;
+        } catch (IOException readOnly) {
+            return false;
+        }
     }
 
     private static boolean addIpv4(ByteBuffer request, InterfaceIoctl kernel, Ipv4Cidr range) {

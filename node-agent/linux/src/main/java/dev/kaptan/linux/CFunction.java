@@ -19,6 +19,7 @@ public enum CFunction {
     RECV,
     SEND,
     SETENV,
+    SETNS,
     SETSID,
     SOCKET,
     STATVFS,

@@ -20,7 +20,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
-/** The node agent of a joined host, which reaches the API server over the network. */
+/**
+ * The node agent of a joined host or of a network namespace, which reaches the API server over the
+ * network.
+ */
 public record JoinedNodeAgent(NodeAgent agent, Cleanups stop) implements AutoCloseable {
 
     /**

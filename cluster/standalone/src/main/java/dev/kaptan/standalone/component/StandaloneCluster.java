@@ -157,10 +157,15 @@ public final class StandaloneCluster implements Backend {
                         ? null
                         : new SharedHostNetwork();
         var shared = new NodeAgentComponent.Shared(settings, clients, gateway, runtime, host);
+        var processes = new ArrayList<Component>();
         for (int i = 0; i < options.nodes(); i++) {
-            agents.add(new NodeAgentComponent(shared, i));
+            if (options.isInNamespace(i)) {
+                processes.add(new NodeAgentProcess(options, i, this::stopTime));
+            } else {
+                agents.add(new NodeAgentComponent(shared, i));
+            }
         }
-        return List.copyOf(agents);
+        return Stream.concat(agents.stream(), processes.stream()).toList();
     }
 
     @Override
@@ -294,7 +299,10 @@ public final class StandaloneCluster implements Backend {
      * first.
      */
     public Duration stopTime() {
-        return agents().map(NodeAgent::extraShutdownTimeout).reduce(Duration.ZERO, Duration::plus);
+        return agents().map(NodeAgent::extraShutdownTimeout)
+                .findFirst()
+                .orElse(Duration.ZERO)
+                .multipliedBy(options.nodes());
     }
 
     private Stream<NodeAgent> agents() {

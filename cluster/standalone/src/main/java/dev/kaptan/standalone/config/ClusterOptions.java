@@ -2,9 +2,12 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv6Ranges;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.runtime.embedded.NodeNetwork;
 import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -82,7 +86,7 @@ public record ClusterOptions(
             throw new IllegalArgumentException(
                     "a host of kaptan init runs exactly one node: omit --nodes");
         }
-        // A DaemonSet of either would run twice in one network stack, and joining hosts do not
+        // Another network's plugins would not run in a node's namespace, and joining hosts do not
         // learn the option.
         if (!(features.has(BuiltInComponent.CNI) && features.has(BuiltInComponent.KUBE_PROXY))
                 && (nodes > 1
@@ -213,22 +217,54 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns the loopback address of a node's agent and host ports. On Linux, each node has its
-     * own address; other systems have only 127.0.0.1.
+     * Returns whether each node has its own network stack (ADR 103). Other hosts could not reach
+     * such nodes, and Docker cannot run them.
      */
-    public String nodeAddress(int index) {
-        return nodes == 1 || !LINUX ? LOOPBACK : "127.0.0." + (index + 1);
+    public boolean hasSeparateNodes() {
+        return nodes > 1 && advertiseAddress == null && engine instanceof NodeEngine.Embedded;
     }
 
-    /** Returns the address at which a node's agent is reachable. */
+    /** Returns whether a node's agent is a process in the node's own network namespace. */
+    public boolean isInNamespace(int index) {
+        return index > 0 && hasSeparateNodes();
+    }
+
+    public NodeNetwork nodeNetwork() {
+        return new NodeNetwork(EngineSelector.directory(dataDirectory));
+    }
+
+    /**
+     * Returns the CIDRs of the bridge that has the nodes' addresses, with a comma between those of
+     * two families. Separate nodes have one only after {@link NodeNetwork#claim}.
+     */
+    public String nodeRanges() {
+        return services.family()
+                .podRanges(
+                        hasSeparateNodes()
+                                ? Objects.requireNonNull(nodeNetwork().range())
+                                : engine.podRange());
+    }
+
+    /**
+     * Returns the loopback address of a node's agent and host ports. On Linux, nodes that share a
+     * network stack have one each; other systems have only 127.0.0.1.
+     */
+    public String nodeAddress(int index) {
+        return hasSeparateNodes() || !LINUX ? LOOPBACK : "127.0.0." + (index + 1);
+    }
+
+    /** Returns the address on which a node's agent listens. */
     String agentAddress(int index) {
+        if (isInNamespace(index)) {
+            return "0.0.0.0";
+        }
         return advertiseAddress == null ? nodeAddress(index) : advertiseAddress;
     }
 
     /**
-     * Returns the address of each IP family at which Pods reach a node. On a single Linux host,
-     * this is the gateway of the Pod bridge, which exists even offline and is unreachable from
-     * other hosts. Loopback would not work, because each Pod has its own.
+     * Returns the address of each IP family at which Pods reach a node. On a single Linux host, it
+     * is on a bridge, which exists even offline and is unreachable from other hosts. Loopback would
+     * not work, because each Pod has its own.
      */
     public List<String> hostAddresses(int index) {
         var family = services.family();
@@ -236,9 +272,11 @@ public record ClusterOptions(
             return advertisedAddresses(advertiseAddress, family);
         }
         return hasBridge()
-                ? family.select(
-                        engine.podRange().gateway().toString(),
-                        Ipv6Ranges.ofPods(engine.podRange()).at(1).toString())
+                ? IpPrefix.parseOnePerFamily(nodeRanges()).stream()
+                        .map(range ->
+                                NodeNetwork.address(range, isInNamespace(index) ? index : 0)
+                                        .toString())
+                        .toList()
                 : family.select(nodeAddress(index), "::1");
     }
 
@@ -269,11 +307,11 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns a node agent's port. The first agent uses the kubelet port; the others use ports
-     * above the scheduler's.
+     * Returns a node agent's port. The first agent of a network stack uses the kubelet port; the
+     * others use ports above the scheduler's.
      */
     public int agentPort(int index) {
-        return offsetPort(index == 0 ? 10250 : 10259 + index);
+        return offsetPort(index == 0 || hasSeparateNodes() ? 10250 : 10259 + index);
     }
 
     /**
@@ -316,6 +354,11 @@ public record ClusterOptions(
                         new StoreEndpoints.ClientIdentity(
                                 pki.file("apiserver-etcd-client.crt"),
                                 pki.file("apiserver-etcd-client.key"))));
+    }
+
+    /** Returns the URL at which the cluster's own components reach the API. */
+    public String internalServer() {
+        return hasSeparateNodes() ? "https://" + IpAddress.withPort(apiEndpoint(), port) : server();
     }
 
     public String server() {

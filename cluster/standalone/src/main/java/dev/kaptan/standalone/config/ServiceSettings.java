@@ -316,7 +316,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
     /**
      * Returns the settings of a node agent.
      *
-     * @param serviceProxy whether it runs the host's single service proxy, which all nodes share
+     * @param serviceProxy whether it runs the service proxy of its network stack
      */
     public AgentSettings agent(int index, boolean serviceProxy) {
         return agent(
@@ -325,7 +325,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                     addNode(agent, index);
                     addEngine(agent);
                 },
-                serviceProxy ? this::addServiceProxy : _ -> {});
+                serviceProxy ? proxy -> addServiceProxy(proxy, index) : _ -> {});
     }
 
     static AgentSettings agent(
@@ -362,7 +362,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                 .set(AgentProperties::nodeAddress, String.join(",", options.hostAddresses(index)))
                 .set(
                         AgentProperties::hostPortAddress,
-                        options.nodes() > 1 ? options.nodeAddress(index) : null)
+                        options.nodes() > 1 && !options.hasSeparateNodes()
+                                ? options.nodeAddress(index)
+                                : null)
                 .set(
                         AgentProperties::tls,
                         new AgentProperties.Tls(
@@ -399,7 +401,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                 .set(AgentProperties::toolsDir, EngineSelector.tools(data));
     }
 
-    private void addServiceProxy(PropertyBinder<ServiceProxyProperties> proxy) {
+    private void addServiceProxy(PropertyBinder<ServiceProxyProperties> proxy, int index) {
         var services = options.services();
         proxy.set(ServiceProxyProperties::enabled, true)
                 .set(
@@ -412,12 +414,18 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                 .set(ServiceProxyProperties::serviceCidr, services.clusterIpRanges())
                 .set(ServiceProxyProperties::loadBalancerCidr, services.loadBalancerRanges())
                 .set(ServiceProxyProperties::dnsAddress, services.dnsIp())
-                .set(ServiceProxyProperties::multiHost, options.advertiseAddress() != null)
+                .set(
+                        ServiceProxyProperties::multiHost,
+                        options.advertiseAddress() != null || options.isInNamespace(index))
                 .set(
                         ServiceProxyProperties::allowExternalTraffic,
                         options.allowExternalTraffic()
-                                || NodeContainerEnvironment.publishingEngine() != null)
-                .set(ServiceProxyProperties::nodes, new LinkedHashSet<>(options.nodeNames()));
+                                || NodeContainerEnvironment.publishingEngine() != null);
+        if (options.hasSeparateNodes()) {
+            proxy.set(ServiceProxyProperties::nodeCidr, options.nodeRanges());
+        } else {
+            proxy.set(ServiceProxyProperties::nodes, new LinkedHashSet<>(options.nodeNames()));
+        }
     }
 
     private <R> R bind(Class<R> type, Consumer<PropertyBinder<R>> decided) {

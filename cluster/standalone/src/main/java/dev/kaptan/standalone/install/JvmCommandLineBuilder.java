@@ -69,7 +69,11 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
 
     @Override
     public List<String> cluster(List<String> properties) throws IOException {
-        return withAotCache(properties, MAIN_CLASS);
+        // The cluster's process starts the agents of further nodes from the same installation.
+        var options = new ArrayList<>(properties);
+        options.add("-Dkaptan.home=" + installation.home());
+        options.add("-Dkaptan.checkout=" + Objects.toString(installation.checkout(), ""));
+        return withAotCache(options, MAIN_CLASS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.lifecycle;
 
+import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -7,7 +8,6 @@ import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.platform.BootService;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.platform.ShellQuoting;
 import dev.kaptan.standalone.supervisor.PauseMarker;
 import dev.kaptan.standalone.supervisor.RestartHistory;
 import dev.kaptan.standalone.supervisor.SupervisorClient;

@@ -30,6 +30,7 @@ public record ClusterPauser(ClusterHandle cluster) {
         marker().write(process);
         // Suspend the JVM first; otherwise liveness probes would fail and restart the containers.
         Platform.current().setSuspended(process, true);
+        setAgentsSuspended(true);
         containers().setPaused(containers().running(cluster.layout().podUids()), true);
         return !paused;
     }
@@ -59,7 +60,14 @@ public record ClusterPauser(ClusterHandle cluster) {
         if (process != null) {
             Platform.current().setSuspended(process, false);
         }
+        setAgentsSuspended(false);
         marker().delete();
         return true;
+    }
+
+    private void setAgentsSuspended(boolean suspended) throws IOException {
+        for (var agent : new ClusterProcessFinder(cluster.layout()).agents()) {
+            Platform.current().setSuspended(agent, suspended);
+        }
     }
 }

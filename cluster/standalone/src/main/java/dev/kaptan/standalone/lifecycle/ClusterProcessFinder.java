@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -35,6 +36,24 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
         return find(layout.supervisorPid(), SUPERVISOR + " (.+?) (?:run|node|run-store) --");
     }
 
+    /**
+     * Returns the agents that run in their nodes' network namespaces, even if their parent is gone.
+     */
+    List<ProcessHandle> agents() {
+        var pattern = Pattern.compile(MAIN + " run-local-node --data-dir (.+?) --port=");
+        return ProcessHandle.allProcesses().filter(process -> matches(process, pattern)).toList();
+    }
+
+    private boolean matches(ProcessHandle process, Pattern pattern) {
+        var command = pattern.matcher(process.info().commandLine().orElse(""));
+        try {
+            return command.find()
+                    && Files.isSameFile(Path.of(command.group(1)), layout.directory());
+        } catch (IOException deleted) {
+            return false;
+        }
+    }
+
     static ClusterProcessRole roleOf(ProcessHandle cluster) {
         var command =
                 Pattern.compile(MAIN + " (\\S+)").matcher(cluster.info().commandLine().orElse(""));
@@ -47,16 +66,9 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
 
     private @Nullable ProcessHandle find(Path pidFile, String pattern) {
         try {
-            var process =
-                    ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
-                            .orElse(null);
-            if (process == null) {
-                return null;
-            }
-            var command = Pattern.compile(pattern).matcher(process.info().commandLine().orElse(""));
-            return command.find() && Files.isSameFile(Path.of(command.group(1)), layout.directory())
-                    ? process
-                    : null;
+            return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
+                    .filter(process -> matches(process, Pattern.compile(pattern)))
+                    .orElse(null);
         } catch (IOException | NumberFormatException missingOrStale) {
             return null;
         }

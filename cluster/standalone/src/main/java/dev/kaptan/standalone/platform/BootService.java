@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.helpers.text.ShellQuoting;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;

@@ -72,10 +72,12 @@ public final class ClusterProcess {
         try (var directory = DataDirectory.open(options.dataDirectory());
                 var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
             ListenPortChecker.requireFree(options);
+            NodeNetworkConfigurer.prepare(options);
             var pki = prepare(directory);
             try (var engine = ContainerEngineStarter.of(options);
                     var requests =
                             ControlRequestQueue.listen(new DataDirectoryLayout(directory.path()))) {
+                NodeNetworkConfigurer.start(options);
                 var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);
                 while (restartReason != null) {
                     var response = execute(restartReason);
@@ -359,7 +361,7 @@ public final class ClusterProcess {
     private CertificateSubjects subjects() {
         return new CertificateSubjects(
                 options.server(),
-                options.server(),
+                options.internalServer(),
                 Stream.of(ClusterOptions.LOOPBACK, "localhost", options.apiEndpoint())
                         .distinct()
                         .toList(),

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.linux.NodeNamespace;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
@@ -50,10 +51,10 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         }
         var node = parse(hostFile);
         if (ofNode
-                && !PodAccessors.usesHostNetwork(pod)
                 && !cluster.servers().isEmpty()
-                && node.isOnLoopback()) {
-            // A Pod has its own loopback. The cluster's server forwards to the node's.
+                && node.isOnLoopback()
+                && (!PodAccessors.usesHostNetwork(pod) || NodeNamespace.isEntered())) {
+            // The Pod lacks the host's loopback. The cluster's server forwards to the host's.
             return new ResolvConf(cluster.servers(), node.searches, node.options);
         }
         return ofNode

@@ -1,5 +1,7 @@
 package dev.kaptan.network.dns;
 
+import dev.kaptan.linux.NodeNamespace;
+
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SimpleResolver;
@@ -77,6 +79,9 @@ final class ForwardingResolver implements UpstreamResolver {
     private static Message send(InetSocketAddress server, Message question, boolean overTcp)
             throws IOException {
         var resolver = new SimpleResolver(server);
+        if (NodeNamespace.isEntered()) {
+            resolver.setIoClientFactory(new HostSocketTransport());
+        }
         resolver.setTimeout(TIMEOUT);
         resolver.setTCP(overTcp);
         resolver.setIgnoreTruncation(true);

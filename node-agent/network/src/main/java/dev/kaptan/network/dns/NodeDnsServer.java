@@ -31,13 +31,18 @@ public final class NodeDnsServer implements AutoCloseable {
      * The settings of the server.
      *
      * @param domain the cluster domain, such as {@code cluster.local}
-     * @param bridgeAddress the IP address at which Pods reach this host
+     * @param bridgeAddress the IP address at which Pods reach this server
+     * @param hostAddress the default address of {@code host.kaptan.internal}
      * @param resolvConf the file that lists the upstream servers for all other names
      * @param portFile records the port for the next start, because the kernel sends a query that a
      *     client repeats during a restart to the same port; null for any free port
      */
     public record Settings(
-            String domain, String bridgeAddress, Path resolvConf, @Nullable Path portFile) {}
+            String domain,
+            String bridgeAddress,
+            String hostAddress,
+            Path resolvConf,
+            @Nullable Path portFile) {}
 
     private final DnsListener loopback;
     private final String bridgeAddress;
@@ -69,7 +74,7 @@ public final class NodeDnsServer implements AutoCloseable {
                 new HostsFileParser(settings.resolvConf().resolveSibling("hosts"))
                         .getAddressForHost(DnsConfigWatcher.HOST, Type.A)
                         .filter(address -> !address.isLoopbackAddress())
-                        .orElse(InetAddress.ofLiteral(settings.bridgeAddress()));
+                        .orElse(InetAddress.ofLiteral(settings.hostAddress()));
         var watcher = new DnsConfigWatcher(informers, zone.domain(), host, warnings);
         var forwarder = new ForwardingResolver(watcher::config, settings.resolvConf());
         var upstream =

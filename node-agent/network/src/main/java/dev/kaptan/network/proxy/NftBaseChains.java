@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import java.util.stream.Collectors;
+
 /**
  * Generates the table's base chains in {@code nft -f} syntax. {@code nat} chains see only the first
  * packet of a connection, and the other chains return early for established connections.
@@ -7,9 +9,9 @@ package dev.kaptan.network.proxy;
 record NftBaseChains(ProxySettings settings) {
 
     /**
-     * Matches packets with a Pod source address that arrived on the interface that routes to it.
+     * Matches packets of Pods and local nodes that arrived on the interface that routes to them.
      */
-    private static final String FROM_POD = "ip saddr @pods fib saddr . iif oif exists";
+    private static final String INTERNAL = "ip saddr @bridged fib saddr . iif oif exists";
 
     /**
      * The NAT chains for Services, host ports and masquerading. The container engine has its own
@@ -59,6 +61,7 @@ record NftBaseChains(ProxySettings settings) {
               meta mark and 0x1000 == 0x1000 meta mark set meta mark xor 0x1000 masquerade fully-random
               ip saddr %3$s oifname != "lo" masquerade fully-random
               ip saddr @pods ip daddr != @pods fib daddr type unicast masquerade
+              ip saddr @bridged ip daddr != @bridged fib daddr type unicast masquerade
             }
             """;
 
@@ -92,7 +95,7 @@ record NftBaseChains(ProxySettings settings) {
             }
             chain after_prerouting {
               type filter hook prerouting priority dstnat + 1
-              ip daddr %3$s ip saddr @pods iifname != "lo" ct direction reply ip daddr set %1$s
+              ip daddr %3$s ip saddr @bridged iifname != "lo" ct direction reply ip daddr set %1$s
               ct state established,related accept
               jump external
               jump remember
@@ -109,7 +112,7 @@ record NftBaseChains(ProxySettings settings) {
      * The rules that drop external traffic to Pods and Services. They run after DNAT, so they also
      * cover host ports.
      *
-     * <p>Format arguments: the rule for neighbor discovery, {@link #FROM_POD} and the Service
+     * <p>Format arguments: the rule for neighbor discovery, {@link #INTERNAL} and the Service
      * CIDRs.
      */
     private static final String DROP_EXTERNAL =
@@ -117,7 +120,7 @@ record NftBaseChains(ProxySettings settings) {
             %s
             iifname "lo" return
             %s return
-            ip daddr @pods drop
+            ip daddr @bridged drop
             ip daddr { %s } drop
             """;
 
@@ -147,7 +150,7 @@ record NftBaseChains(ProxySettings settings) {
             }
             chain leftover_forward {
               type filter hook forward priority filter
-              tcp flags and (syn or rst) == syn ip saddr @pods ip daddr != @pods tcp option maxseg size set rt mtu
+              tcp flags and (syn or rst) == syn ip saddr @bridged ip daddr != @bridged tcp option maxseg size set rt mtu
               ct state established,related accept
               jump leftover
             }
@@ -193,10 +196,14 @@ record NftBaseChains(ProxySettings settings) {
                 open
                         ? ""
                         : DROP_EXTERNAL.formatted(
-                                NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY, FROM_POD, networks);
+                                NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY, INTERNAL, networks);
         var chains =
-                NAT.formatted(
-                                open ? "" : FROM_POD,
+                "set bridged { type ipv4_addr; flags interval; elements = { %s }; }\n"
+                                .formatted(
+                                        settings.bridgedNetworks()
+                                                .collect(Collectors.joining(", ")))
+                        + NAT.formatted(
+                                open ? "" : INTERNAL,
                                 PodHostPort.nodeMask(family),
                                 loopback,
                                 bridge,

@@ -1,6 +1,7 @@
 package dev.kaptan.network.proxy;
 
 import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.linux.NodeNamespace;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ final class PodBridgeConfigurer {
     }
 
     PodBridgeConfigurer(HostAddresses addresses, PrivilegedHostAccess host) {
-        this(Path.of("/sys/class/net"), Path.of("/proc/sys/net"), addresses, host);
+        this(NodeNamespace.interfaces(), Path.of("/proc/sys/net"), addresses, host);
     }
 
     PodBridgeConfigurer(

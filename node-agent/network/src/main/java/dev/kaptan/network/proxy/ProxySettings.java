@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The service proxy's settings for one IP family on one host.
@@ -23,6 +24,8 @@ import java.util.Set;
  * @param rewritesPackets whether rules may set addresses without NAT, which recent kernels allow
  *     only in the initial user namespace. Without that, ports are not served on loopback
  * @param dualStack whether a second proxy serves the other family
+ * @param nodeNetwork the CIDR of the nodes in network namespaces of this host, whose gateway it is;
+ *     or null
  */
 public record ProxySettings(
         String table,
@@ -33,7 +36,8 @@ public record ProxySettings(
         @Nullable HostDns dns,
         boolean externalTraffic,
         boolean rewritesPackets,
-        boolean dualStack) {
+        boolean dualStack,
+        @Nullable String nodeNetwork) {
 
     /**
      * The host's DNS server, which serves its Pods when the cluster DNS Service has no endpoints.
@@ -73,7 +77,8 @@ public record ProxySettings(
                 dns,
                 externalTraffic,
                 UserNamespace.isInitial(),
-                false);
+                false,
+                null);
     }
 
     public IpFamily family() {
@@ -87,20 +92,28 @@ public record ProxySettings(
         return bridgeAddress(podNetwork);
     }
 
-    /** Returns the {@link #bridgeAddress()} of a Pod network. */
+    /** Returns the {@link #bridgeAddress()} of a network, or of the first of a dual-stack pair. */
     public static String bridgeAddress(String podNetwork) {
-        return IpPrefix.parse(podNetwork).at(1).toString();
+        return IpPrefix.parseOnePerFamily(podNetwork).getFirst().at(1).toString();
     }
 
     /**
      * Returns the addresses on which the agent listens for a node port that it serves itself. If
-     * external traffic is disabled, they are loopback and the Pod bridge. The wildcard address
-     * covers both families.
+     * external traffic is disabled, they are loopback and the bridges. The wildcard address covers
+     * both families.
      */
     List<String> listenAddresses() {
         return externalTraffic
                 ? List.of("0.0.0.0")
-                : List.of(IpAddresses.loopback(family()), bridgeAddress());
+                : Stream.concat(
+                                Stream.of(IpAddresses.loopback(family())),
+                                bridgedNetworks().map(each -> bridgeAddress(each)))
+                        .toList();
+    }
+
+    /** Returns the CIDRs behind this host's bridges, whose traffic is not external. */
+    Stream<String> bridgedNetworks() {
+        return Stream.concat(Stream.of(podNetwork), Stream.ofNullable(nodeNetwork));
     }
 
     /** Returns all Service CIDRs. */

@@ -68,7 +68,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     private final PodBridgeConfigurer bridge;
     private final DockerUserChainRule firewall;
     private final ServiceCidrRouteInstaller routes;
-    private final PodRouteGuard podRoute;
+    private final List<PodRouteGuard> routeGuards;
     private final ServicePortReader ports;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
@@ -118,7 +118,8 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         this.extraRules = extraRules;
         this.routes =
                 new ServiceCidrRouteInstaller(host, settings.podNetwork(), settings.networks());
-        this.podRoute = new PodRouteGuard(host, settings.podNetwork());
+        this.routeGuards =
+                settings.bridgedNetworks().map(each -> new PodRouteGuard(host, each)).toList();
         this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
@@ -280,7 +281,9 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             if (routesChanged.getAndSet(false) || !firewallRuleInstalled) {
                 routes.add();
                 routeSources = routeSources();
-                podRoute.ensure();
+                for (var guard : routeGuards) {
+                    guard.ensure();
+                }
             }
             if (!firewallRuleInstalled
                     || System.nanoTime() - lastFirewallCheck >= RESYNC_PERIOD.toNanos()) {
@@ -343,7 +346,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     }
 
     private String routeSources() {
-        return PodRouteGuard.sourceFor(settings.podNetwork())
+        return settings.bridgedNetworks().map(PodRouteGuard::sourceFor).toList()
                 + " "
                 + (PodRouteGuard.sourceFor(settings.serviceNetwork()) != null);
     }

@@ -67,7 +67,8 @@ class ServiceTrafficTest {
                                 null,
                                 true,
                                 rewritesPackets,
-                                false));
+                                false,
+                                null));
 
         var book = new DesiredNftRules();
         for (var row : RecordedTrafficRow.all()) {

@@ -56,7 +56,8 @@ public enum TestFamily {
                 dns == null ? null : new ProxySettings.HostDns(of(dns.address()), dns.port()),
                 settings.externalTraffic(),
                 settings.rewritesPackets(),
-                settings.dualStack());
+                settings.dualStack(),
+                null);
     }
 
     private static String ipv6(MatchResult match) {

@@ -55,7 +55,8 @@ final class CriContainerClient {
         this.node = settings.node();
         this.sandboxes = sandboxes;
 
-        this.configFactory = new CriContainerConfigFactory(settings.node());
+        this.configFactory =
+                new CriContainerConfigFactory(settings.node(), settings.hasSeparateNodes());
         this.profiles = new SeccompProfileFiles(settings.logDirectory());
         this.handlers = new CriRuntimeHandlers(criClient, settings.runtimeHandler());
     }

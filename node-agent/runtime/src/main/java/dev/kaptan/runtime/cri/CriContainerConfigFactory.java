@@ -39,8 +39,10 @@ final class CriContainerConfigFactory {
     private static final Path CGROUP_V2_CONTROLLERS = Path.of("/sys/fs/cgroup/cgroup.controllers");
 
     private final String node;
+    private final boolean separateNodes;
 
-    CriContainerConfigFactory(String node) {
+    CriContainerConfigFactory(String node, boolean separateNodes) {
+        this.separateNodes = separateNodes;
         this.node = node;
     }
 
@@ -79,6 +81,10 @@ final class CriContainerConfigFactory {
                                         .setSecurityContext(
                                                 CriSecurityContextFactory.of(
                                                         spec.security(), namespaces, profile)));
+        if (separateNodes && CriSandboxConfigFactory.usesHostNetwork(sandbox)) {
+            // containerd would set its own hostname.
+            config.addEnvs(KeyValue.newBuilder().setKey("HOSTNAME").setValue(node));
+        }
         program(config, spec);
         if (spec.stopSignal() != null) {
             config.setStopSignal(signal(spec.stopSignal()));

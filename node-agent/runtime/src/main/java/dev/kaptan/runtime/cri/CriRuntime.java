@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
@@ -217,7 +218,12 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public PortConnection openPort(String sandboxId, int port) {
-        return ports.open(sandboxId, port);
+        // For such a Pod, containerd would connect in its own network namespace.
+        return NodeNamespace.isEntered()
+                        && CriSandboxConfigFactory.usesHostNetwork(
+                                CriSandboxConfigFactory.configOf(sandboxes.status(sandboxId)))
+                ? LoopbackPortConnection.open(port)
+                : ports.open(sandboxId, port);
     }
 
     @Override

@@ -46,8 +46,7 @@ final class CriSandboxClient {
     private final CniNetwork network;
     private final CriCgroupParent cgroupParent;
     private final CriSandboxConfigFactory request;
-    private final HostPortConflictCheck ports =
-            new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
+    private final HostPortConflictCheck ports;
     private final UserNamespaceAllocator userNamespaces =
             new UserNamespaceAllocator(() -> listed(PodSandboxFilter.newBuilder()));
     private final InspectionCache<Sandbox> states = new InspectionCache<>(this::inspect);
@@ -57,6 +56,11 @@ final class CriSandboxClient {
         this.settings = settings;
         this.handlers = new CriRuntimeHandlers(criClient, settings.runtimeHandler());
         this.network = network;
+        this.ports =
+                new HostPortConflictCheck(
+                        settings.hasSeparateNodes()
+                                ? this::ofNode
+                                : () -> listed(PodSandboxFilter.newBuilder()));
         this.cgroupParent = new CriCgroupParent(criClient, settings.cgroup());
         this.request = new CriSandboxConfigFactory(settings);
     }

@@ -89,6 +89,11 @@ final class CriSandboxConfigFactory {
         return (users == null ? options : options.setUsernsOptions(users)).build();
     }
 
+    static boolean usesHostNetwork(PodSandboxConfig sandbox) {
+        return sandbox.getLinux().getSecurityContext().getNamespaceOptions().getNetwork()
+                == NamespaceMode.NODE;
+    }
+
     private static NamespaceMode podOrNode(boolean ofHost) {
         return ofHost ? NamespaceMode.NODE : NamespaceMode.POD;
     }

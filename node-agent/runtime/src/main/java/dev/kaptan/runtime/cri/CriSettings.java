@@ -73,6 +73,11 @@ public record CriSettings(
                 4);
     }
 
+    /** Returns whether each node of the engine has its own network stack and hostname. */
+    boolean hasSeparateNodes() {
+        return network instanceof CniSettings.Bridge bridge && bridge.nodeBridge() != null;
+    }
+
     /** Returns a copy with other log rotation settings. */
     public CriSettings with(LogRotation other) {
         return new CriSettings(

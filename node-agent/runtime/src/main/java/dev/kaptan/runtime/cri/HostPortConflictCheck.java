@@ -27,7 +27,7 @@ final class HostPortConflictCheck {
     /**
      * Creates the check.
      *
-     * @param sandboxes supplies the sandboxes of all nodes that share the engine
+     * @param sandboxes supplies the sandboxes of all nodes that share the network stack
      */
     HostPortConflictCheck(Supplier<List<PodSandbox>> sandboxes) {
         this.sandboxes = sandboxes;

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * @param snapshotter stores the layers of images and containers
  * @param restrictOomScores whether to raise negative OOM scores to containerd's own, because a
  *     sandbox does not start if the host rejects its score
+ * @param separateNodes whether runc runs through the {@link NamespaceWrappers}
  */
 record ContainerdConfig(
         EngineDirectoryLayout files,
@@ -20,7 +21,8 @@ record ContainerdConfig(
         List<String> nodes,
         Snapshotter snapshotter,
         boolean restrictOomScores,
-        RegistrySettings registries) {
+        RegistrySettings registries,
+        boolean separateNodes) {
 
     /**
      * The containerd snapshotter, which combines image layers with overlay mounts or, as a
@@ -130,7 +132,7 @@ record ContainerdConfig(
                         table,
                         quoted(files.network(node)),
                         table,
-                        quoted(engineBinaries.runc()),
+                        quoted(separateNodes ? files.wrapper(node) : engineBinaries.runc()),
                         quoted(files.runc()));
     }
 

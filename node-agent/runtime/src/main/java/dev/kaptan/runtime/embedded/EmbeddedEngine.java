@@ -147,7 +147,8 @@ public final class EmbeddedEngine {
                         files.bridge(),
                         PodCidrs.parse(podRanges),
                         files.iptables(),
-                        builtInCni);
+                        builtInCni,
+                        Files.exists(files.nodeRange()) ? files.nodeBridge() : null);
         return CriSettings.of(node, files.socket(), node, logs, network).withCgroup(files.cgroup());
     }
 
@@ -173,7 +174,8 @@ public final class EmbeddedEngine {
                                             settings.nodes(),
                                             snapshotter,
                                             !allowsNegativeOomScores(),
-                                            settings.registries())
+                                            settings.registries(),
+                                            Files.exists(files.nodeRange()))
                                     .text();
             if (snapshotter == Snapshotter.NATIVE && !config.equals(writtenConfig())) {
                 progress.accept(
@@ -206,17 +208,21 @@ public final class EmbeddedEngine {
         link(files.iptables(), engineBinaries.iptables());
         link(files.ip6tables(), engineBinaries.iptables().resolveSibling("ip6tables"));
         link(files.ctr(), engineBinaries.ctr());
-        linkCniPlugins(engineBinaries.plugins());
+        linkCniPlugins(
+                engineBinaries.plugins(),
+                Files.exists(files.nodeRange())
+                        ? new NamespaceWrappers(files, engineBinaries).write(settings.nodes())
+                        : null);
     }
 
     /** Keeps a plugin that a Pod has installed in place of the engine's. */
-    private void linkCniPlugins(Path source) throws IOException {
+    private void linkCniPlugins(Path source, @Nullable Path wrapper) throws IOException {
         var directory = Files.createDirectories(files.cniPlugins());
         try (var plugins = Files.newDirectoryStream(source, Files::isRegularFile)) {
             for (var plugin : plugins) {
                 var link = directory.resolve(plugin.getFileName());
                 if (!Files.isRegularFile(link, LinkOption.NOFOLLOW_LINKS)) {
-                    link(link, plugin);
+                    link(link, wrapper == null ? plugin : wrapper);
                 }
             }
         }
@@ -282,11 +288,15 @@ public final class EmbeddedEngine {
         return new ContainerdProcess(new EngineDirectoryLayout(directory)).isListening();
     }
 
-    /** Stops the engine and kills the containers that still run. Keeps its data. Idempotent. */
-    public static void shutDown(Path directory) {
+    /**
+     * Stops the engine and its {@link NodeNetwork}, and kills the containers that still run. Keeps
+     * its data. Idempotent.
+     */
+    public static void shutDown(Path directory) throws IOException {
         var process = new ContainerdProcess(new EngineDirectoryLayout(directory));
         process.stop();
         process.killContainers();
+        new NodeNetwork(directory).stop();
     }
 
     /**

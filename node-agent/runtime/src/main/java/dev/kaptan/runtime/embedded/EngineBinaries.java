@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,13 @@ record EngineBinaries(
 
     static boolean hostHas(String program) {
         return find(program, hostDirectories()) != null;
+    }
+
+    /** Returns the path of a program in a directory or on the host, or else just its name. */
+    static String program(String name, Path first) {
+        return Objects.toString(
+                find(name, Stream.concat(Stream.of(first), hostDirectories().stream()).toList()),
+                name);
     }
 
     private static List<Path> hostDirectories() {

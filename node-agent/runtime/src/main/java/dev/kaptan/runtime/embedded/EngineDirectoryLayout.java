@@ -93,6 +93,32 @@ record EngineDirectoryLayout(Path directory) {
         return Path.of("/run", bridge());
     }
 
+    /** Returns the file that stores the CIDR of the {@link NodeNetwork}, while there is one. */
+    Path nodeRange() {
+        return directory.resolve("node-cidr");
+    }
+
+    /**
+     * Returns the directory that has a subdirectory for each node with its own network namespace.
+     */
+    Path namespaces() {
+        return state().resolve("nodes");
+    }
+
+    /** Returns the mount point that keeps a node's network namespace. */
+    Path namespace(String node) {
+        return namespaces().resolve(node).resolve("net");
+    }
+
+    /** Returns a script that runs one of the engine's programs in the namespaces of a node. */
+    Path wrapper(String name) {
+        return directory.resolve("wrappers").resolve(name);
+    }
+
+    String nodeBridge() {
+        return bridge() + "n";
+    }
+
     Path runc() {
         return directory.resolve("runc");
     }

@@ -46,6 +46,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         new ContainerdProcess(files).stop();
         new ContainerdProcess(files).killContainers();
         removeShimSockets();
+        new NodeNetwork(files.directory()).remove();
         HostMounts.detachBelow(files.state());
         FileTrees.delete(files.state());
         HostMounts.detachBelow(files.directory());

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class WrapperScriptWriter {
     private static final String SCRIPT =
             """
             #!/bin/sh
-            root='%s'
+            root=%s
             libraries=
             for folder in "$root"/usr/lib/*-linux-* "$root"/lib/*-linux-*; do libraries=$folder${libraries:+:}$libraries; done
             for extensions in "$root"/usr/lib/*/xtables; do [ ! -d "$extensions" ] || export XTABLES_LIBDIR="$extensions"; done
@@ -51,7 +52,7 @@ final class WrapperScriptWriter {
         DurableFiles.write(
                 script,
                 SCRIPT.formatted(
-                        home.toString().replace("'", "'\\''"),
+                        ShellQuoting.alwaysQuote(home.toString()),
                         program,
                         multiCall ? " " + name : ""),
                 DurableFiles.Mode.EXECUTABLE);

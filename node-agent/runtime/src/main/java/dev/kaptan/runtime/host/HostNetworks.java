@@ -34,6 +34,13 @@ public record HostNetworks(
                     .map(Ipv4Cidr::parseSubnet)
                     .toList();
 
+    /** The ranges to try for the network between the nodes of one host. */
+    public static final List<Ipv4Cidr> NODE_CANDIDATES =
+            Stream.of("10.243.", "172.21.", "192.168.")
+                    .flatMap(start -> IntStream.range(200, 216).mapToObj(i -> start + i + ".0/24"))
+                    .map(Ipv4Cidr::parseSubnet)
+                    .toList();
+
     /** The ranges to try for a Service CIDR and its load balancer range together. */
     public static final List<Ipv4Cidr> SERVICE_CANDIDATES =
             Stream.concat(

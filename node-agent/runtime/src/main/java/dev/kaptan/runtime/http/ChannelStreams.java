@@ -10,10 +10,10 @@ import java.nio.channels.SocketChannel;
  * Input and output streams for a channel that can be used concurrently. The streams from {@link
  * java.nio.channels.Channels} share one lock, so a blocked reader would block the writer.
  */
-final class ChannelStreams {
+public final class ChannelStreams {
     private ChannelStreams() {}
 
-    static InputStream input(SocketChannel channel) {
+    public static InputStream input(SocketChannel channel) {
         return new InputStream() {
             @Override
             public int read() throws IOException {
@@ -33,7 +33,7 @@ final class ChannelStreams {
         };
     }
 
-    static OutputStream output(SocketChannel channel) {
+    public static OutputStream output(SocketChannel channel) {
         return new OutputStream() {
             @Override
             public void write(int b) throws IOException {

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.http;
 
+import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.service.http.KeepAliveProbes;
 
 import java.io.IOException;
@@ -23,11 +24,18 @@ public record EngineAddress(String uri) {
     }
 
     SocketChannel connect() throws IOException {
-        var channel = SocketChannel.open(socketAddress());
-        if (uri.startsWith(TCP)) {
-            KeepAliveProbes.enable(channel.socket()); // the event stream may be idle for days
+        if (uri.startsWith(UNIX)) {
+            return SocketChannel.open(socketAddress());
         }
-        return channel;
+        SocketChannel channel = NodeNamespace.openOnHost(SocketChannel::open);
+        try {
+            channel.connect(socketAddress());
+            KeepAliveProbes.enable(channel.socket()); // the event stream may be idle for days
+            return channel;
+        } catch (IOException | RuntimeException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     private SocketAddress socketAddress() {

@@ -34,7 +34,8 @@ class ContainerdConfigTest {
                         List.of(nodes),
                         Snapshotter.OVERLAYFS,
                         /* restrictOomScores= */ false,
-                        RegistrySettings.NONE)
+                        RegistrySettings.NONE,
+                        /* separateNodes= */ false)
                 .text();
     }
 
@@ -75,7 +76,8 @@ class ContainerdConfigTest {
                                         List.of("n"),
                                         Snapshotter.OVERLAYFS,
                                         /* restrictOomScores= */ false,
-                                        registries)
+                                        registries,
+                                        /* separateNodes= */ false)
                                 .text())
                 .contains(
                         "config_path = \"/d/registries\"",

@@ -16,7 +16,8 @@ public final class NodeDnsProcess {
     private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);
 
     private static final NodeDnsServer.Settings SETTINGS =
-            new NodeDnsServer.Settings("cluster.local", "127.0.0.1", Path.of("/dev/null"), null);
+            new NodeDnsServer.Settings(
+                    "cluster.local", "127.0.0.1", "127.0.0.1", Path.of("/dev/null"), null);
 
     private NodeDnsProcess() {}
 

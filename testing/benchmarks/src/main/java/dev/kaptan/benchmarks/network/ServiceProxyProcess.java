@@ -51,7 +51,8 @@ public final class ServiceProxyProcess {
         return dualStack
                 ? List.of(
                         new ProxySettings(
-                                "kaptan", pods, services, null, nodes, null, true, true, true),
+                                "kaptan", pods, services, null, nodes, null, true, true, true,
+                                null),
                         new ProxySettings(
                                 "kaptan",
                                 "fd00::c612:0/112",
@@ -61,7 +62,8 @@ public final class ServiceProxyProcess {
                                 null,
                                 true,
                                 true,
-                                true))
+                                true,
+                                null))
                 : List.of(new ProxySettings("kaptan", pods, services, null, nodes, null, true));
     }
 }

@@ -200,7 +200,7 @@ class CoreDnsComparisonTest {
         var informers = opened(new SharedInformers(client, SkippedObjectListener.toLog()));
         var settings =
                 new NodeDnsServer.Settings(
-                        "cluster.local", "10.244.0.1", Path.of("/dev/null"), null);
+                        "cluster.local", "10.244.0.1", "10.244.0.1", Path.of("/dev/null"), null);
         var dns =
                 opened(NodeDnsServer.start(informers, () -> informers, settings, (_, _, _) -> {}));
         informers.start();

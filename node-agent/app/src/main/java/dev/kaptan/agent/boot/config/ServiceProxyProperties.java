@@ -23,6 +23,8 @@ import java.util.Set;
  *     nodes; without them the host enforces no NetworkPolicies
  * @param multiHost whether the cluster has nodes on other hosts, whose Pods need routes; requires a
  *     {@code kubeconfig} that may read Nodes
+ * @param nodeCidr the range between nodes that have their own network namespaces on one host, whose
+ *     first address is the host's; or one of each IP family
  * @param allowExternalTraffic whether new connections from interfaces other than the Pod bridge
  *     reach Pods, Services, node ports and host ports; implied by {@code multiHost}
  * @param inContainer whether the agent runs in a container on the host network; it then configures
@@ -42,6 +44,7 @@ public record ServiceProxyProperties(
         @DefaultValue Set<String> nodes,
         @Nullable Path kubeconfig,
         @DefaultValue("false") boolean multiHost,
+        @Nullable String nodeCidr,
         @DefaultValue("false") boolean allowExternalTraffic,
         @DefaultValue("false") boolean inContainer,
         @DefaultValue("true") boolean readsSecrets,
@@ -49,5 +52,10 @@ public record ServiceProxyProperties(
 
     public ServiceProxyProperties {
         nodes = Set.copyOf(nodes);
+    }
+
+    /** Returns whether some nodes have another network stack. */
+    public boolean hasRemoteNodes() {
+        return multiHost || nodeCidr != null;
     }
 }

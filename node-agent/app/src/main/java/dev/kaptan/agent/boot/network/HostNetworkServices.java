@@ -14,6 +14,7 @@ import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.network.dns.NodeDnsServer;
 import dev.kaptan.network.event.WarningEventReporter;
@@ -92,7 +93,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 NodeDnsServer.start(
                         informers,
                         view == null ? null : view::informers,
-                        dnsSettings(agent),
+                        dnsSettings(properties, agent),
                         events::warning);
         dns.listenOnBridge();
         var engine =
@@ -130,7 +131,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                             policies == null ? NftRuleSource.NONE : policies,
                             () -> zone(node),
                             new WarningEventReporter(events::warning, clock));
-            if (properties.multiHost()) {
+            if (properties.hasRemoteNodes()) {
                 proxy.advertise(agent.address());
             }
             if (!properties.allServices()) {
@@ -138,7 +139,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             }
             proxy.start();
             var routes =
-                    view == null || !properties.multiHost()
+                    view == null || !properties.hasRemoteNodes()
                             ? null
                             : new PodRouteController(
                                     host,
@@ -226,7 +227,10 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                                     : null,
                             properties.allowExternalTraffic() || properties.multiHost(),
                             UserNamespace.isInitial(),
-                            podNetworks.size() > 1));
+                            podNetworks.size() > 1,
+                            NodeNamespace.isEntered()
+                                    ? null
+                                    : rangeOf(pods.family(), properties.nodeCidr())));
         }
         return all;
     }
@@ -278,10 +282,13 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         }
     }
 
-    private static NodeDnsServer.Settings dnsSettings(AgentProperties agent) {
+    private static NodeDnsServer.Settings dnsSettings(
+            ServiceProxyProperties properties, AgentProperties agent) {
         return new NodeDnsServer.Settings(
                 agent.clusterDomain(),
-                ProxySettings.bridgeAddress(ranges(agent.clusterCidr()).toList().getFirst()),
+                ProxySettings.bridgeAddress(agent.clusterCidr()),
+                ProxySettings.bridgeAddress(
+                        Objects.requireNonNullElse(properties.nodeCidr(), agent.clusterCidr())),
                 Path.of("/etc/resolv.conf"),
                 agent.dataDir().resolve("dns-port"));
     }

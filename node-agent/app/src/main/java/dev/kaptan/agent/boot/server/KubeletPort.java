@@ -1,7 +1,7 @@
 package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -42,14 +42,14 @@ final class KubeletPort {
     }
 
     /**
-     * Returns the Pod bridge address if the agent otherwise listens only on loopback; else null.
+     * Returns the node's address on a bridge of the cluster if the agent otherwise listens only on
+     * loopback; else null.
      */
     static @Nullable String bridgeAddress(AgentProperties properties) {
-        var bridge =
-                IpPrefix.parseOnePerFamily(properties.clusterCidr()).getFirst().at(1).toString();
-        return address(properties).isLoopbackAddress() && properties.address().equals(bridge)
-                ? bridge
-                : null;
+        boolean onBridge =
+                properties.address().equals(ProxySettings.bridgeAddress(properties.clusterCidr()))
+                        || (properties.engineDir() != null && properties.nodesOnEngine() > 1);
+        return address(properties).isLoopbackAddress() && onBridge ? properties.address() : null;
     }
 
     /**

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Maintains the host's iptables rules for the Pod traffic of one IP family. They accept traffic
@@ -32,7 +33,7 @@ final class BridgeIptablesRules {
     private record IptablesRule(String table, String chain, List<String> options) {}
 
     private final Path iptables;
-    private final List<IptablesRule> rules;
+    private final List<IptablesRule> rules = new ArrayList<>();
     private final AtomicLong nextCheck = new AtomicLong(System.nanoTime());
 
     BridgeIptablesRules(CniSettings.Bridge settings, IpPrefix subnet) {
@@ -42,20 +43,22 @@ final class BridgeIptablesRules {
                         .select(
                                 settings.iptables(),
                                 settings.iptables().resolveSibling("ip6tables"));
-        this.rules =
-                List.of(
-                        rule("filter", "FORWARD", "-i", bridge, "-j", "ACCEPT"),
-                        rule("filter", "FORWARD", "-o", bridge, "-j", "ACCEPT"),
-                        rule(
-                                "nat",
-                                "POSTROUTING",
-                                "-s",
-                                subnet.toString(),
-                                "!",
-                                "-o",
-                                bridge,
-                                "-j",
-                                "MASQUERADE"));
+        Stream.concat(Stream.of(bridge), Stream.ofNullable(settings.nodeBridge()))
+                .forEach(device -> {
+                    rules.add(rule("filter", "FORWARD", "-i", device, "-j", "ACCEPT"));
+                    rules.add(rule("filter", "FORWARD", "-o", device, "-j", "ACCEPT"));
+                });
+        rules.add(
+                rule(
+                        "nat",
+                        "POSTROUTING",
+                        "-s",
+                        subnet.toString(),
+                        "!",
+                        "-o",
+                        bridge,
+                        "-j",
+                        "MASQUERADE"));
     }
 
     private static IptablesRule rule(String table, String chain, String... options) {

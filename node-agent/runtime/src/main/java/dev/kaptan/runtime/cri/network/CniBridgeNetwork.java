@@ -3,6 +3,7 @@ package dev.kaptan.runtime.cri.network;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.linux.BridgeDevice;
+import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.SandboxSpec;
@@ -68,7 +69,7 @@ public final class CniBridgeNetwork implements CniNetwork {
      */
     private void ensureBridge() {
         String name = settings.bridge();
-        if (!Files.exists(Path.of("/sys/class/net", name))
+        if (!Files.exists(NodeNamespace.interfaces().resolve(name))
                 && !BridgeDevice.create(name, settings.clusterCidr().ranges())) {
             LOG.debug("Bridge {} is left for the CNI plugin to create", name);
         }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.kaptan.runtime.address.PodCidrs;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 
 /** Selects the configuration of the sandboxes' network. */
@@ -22,6 +24,8 @@ public sealed interface CniSettings {
      *     is beside it
      * @param attachesPods false if an add-on provides the CNI configuration. The bridge then only
      *     carries the address of the host's servers
+     * @param nodeBridge the interface between the nodes if each has its own network namespace, with
+     *     its own {@code bridge}; or else null
      */
     record Bridge(
             Path configDirectory,
@@ -29,7 +33,8 @@ public sealed interface CniSettings {
             String bridge,
             PodCidrs clusterCidr,
             Path iptables,
-            boolean attachesPods)
+            boolean attachesPods,
+            @Nullable String nodeBridge)
             implements CniSettings {
 
         public Bridge {

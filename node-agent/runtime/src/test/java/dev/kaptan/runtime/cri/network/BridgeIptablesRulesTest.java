@@ -47,7 +47,8 @@ class BridgeIptablesRulesTest {
                                 "br0",
                                 PodCidrs.parse("10.244.0.0/16"),
                                 iptables,
-                                true),
+                                true,
+                                null),
                         IpPrefix.parse("10.244.0.0/16"));
         rules.ensurePeriodically();
         Files.writeString(iptables, COMMAND);

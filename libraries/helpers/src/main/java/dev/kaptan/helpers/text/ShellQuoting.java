@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.platform;
+package dev.kaptan.helpers.text;
 
 /** Quoting for command lines that users paste into a POSIX shell. */
 public final class ShellQuoting {
