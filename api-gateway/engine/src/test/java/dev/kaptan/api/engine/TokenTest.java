@@ -129,6 +129,13 @@ class TokenTest {
     }
 
     @Test
+    void aSingleAudienceIsWrittenAsAnArray() throws Exception {
+        var jwt = SignedJWT.parse(token("\"audiences\":[\"vault\"]"));
+
+        assertThat(jwt.getPayload().toString()).contains("\"aud\":[\"vault\"]");
+    }
+
+    @Test
     void ignoresTokensOfOtherIssuers() {
         assertThat(userOf("static-token")).isEqualTo("nobody");
         assertThat(userOf("a.b.c")).isEqualTo("nobody");

@@ -3,8 +3,10 @@ package dev.kaptan.api.engine.authentication.token;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.JWSSigner;
 import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSASigner;
@@ -87,7 +89,10 @@ public final class TokenKeys {
     }
 
     String sign(JWTClaimsSet claims) {
-        var jwt = new SignedJWT(header, claims);
+        var payload = claims.toJSONObject();
+        // Nimbus writes a single audience as a string. Clients such as Istio need upstream's array.
+        payload.put("aud", claims.getAudience());
+        var jwt = new JWSObject(header, new Payload(payload));
         try {
             jwt.sign(signer);
         } catch (JOSEException e) {
