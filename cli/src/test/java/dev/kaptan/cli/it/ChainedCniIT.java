@@ -36,11 +36,15 @@ class ChainedCniIT {
               containers:
               - name: installer
                 image: busybox:1.36
-                command: [sleep, "3600"]
-                volumeMounts: [{name: config, mountPath: /config}, {name: plugins, mountPath: /plugins}]
+                command: [sh, -c, "trap 'rm /plugins/mesh; exit' TERM; sleep 3600 & wait"]
+                volumeMounts:
+                - {name: config, mountPath: /config}
+                - {name: plugins, mountPath: /plugins}
+                - {name: namespaces, mountPath: /netns, mountPropagation: HostToContainer}
               volumes:
               - {name: config, hostPath: {path: /etc/cni/net.d}}
               - {name: plugins, hostPath: {path: /opt/cni/bin}}
+              - {name: namespaces, hostPath: {path: /var/run/netns}}
             """;
 
     /** The plugin rejects Pods by name. Without ports, portmap only passes the result on. */
@@ -49,12 +53,13 @@ class ChainedCniIT {
             cat >/plugins/mesh <<'END'
             #!/bin/sh
             case "$CNI_COMMAND $CNI_ARGS" in
-                ADD*K8S_POD_NAME=rejected*) echo '{"code": 100, "msg": "the mesh is not ready"}'; exit 1 ;;
+                ADD*K8S_POD_NAME=rejected*) cat "$(grep -o '[^"]*/mesh-error')"; exit 1 ;;
             esac
             exec "$CNI_PATH/portmap"
             END
             chmod +x /plugins/mesh
-            sed -i 's/"portMappings": true}/&}, {"type": "mesh"/' /config/*.conflist
+            echo '{"code": 100, "msg": "the mesh is not ready"}' >/config/mesh-error
+            sed -i 's|"portMappings": true}|&}, {"type": "mesh", "error": "/etc/cni/net.d/mesh-error"|' /config/*.conflist
             """;
 
     /** kind's network: each Pod has a routed link to the node. Format argument: the Pod CIDR. */
@@ -84,6 +89,7 @@ class ChainedCniIT {
 
             isRejected(host, "rejected", "the mesh is not ready");
             runs(host, "accepted");
+            inInstaller(host, "grep /netns/cni- /proc/mounts");
 
             host.kaptan("down");
             host.kaptan("up");

@@ -70,6 +70,7 @@ class DurableFilesRuleTest {
                     entry("LocalImageImporter", "a lost record repeats the import"),
                     entry("KubeletManagedFileWriter", REWRITTEN),
                     entry("NodeImageBuilder", REWRITTEN),
+                    entry("NodeWrappers", REWRITTEN),
                     entry("RegistryHostsWriter", REWRITTEN),
                     entry("DirectoryCopier", STAGED),
                     entry("LayerUnpacker", STAGED),

@@ -7,6 +7,7 @@ import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Sandbox;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -52,11 +53,20 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
             if (runtime != null) {
                 Futures.forEachConcurrently(
                         containersOf(runtime, pods),
-                        each -> runtime.stopContainer(each.id(), grace));
+                        each ->
+                                runtime.stopContainer(
+                                        each.id(),
+                                        isCniInstaller(engine, each) ? Duration.ZERO : grace));
                 Futures.forEachConcurrently(
                         sandboxesOf(runtime, pods), each -> runtime.stopSandbox(each.id()));
             }
         }
+    }
+
+    /** On SIGTERM it would remove its plugin, and the next start would run Pods without that. */
+    private boolean isCniInstaller(NodeEngine engine, Container container) {
+        return engine instanceof NodeEngine.Embedded embedded
+                && EmbeddedEngine.isCniInstaller(embedded.directory(), node, container.id());
     }
 
     /** Removes the containers of several nodes in parallel. */

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param snapshotter stores the layers of images and containers
  * @param restrictOomScores whether to raise negative OOM scores to containerd's own, because a
  *     sandbox does not start if the host rejects its score
- * @param separateNodes whether runc runs through the {@link NamespaceWrappers}
+ * @param separateNodes whether runc runs through the {@link NodeWrappers}
  */
 record ContainerdConfig(
         EngineDirectoryLayout files,
@@ -60,7 +60,6 @@ record ContainerdConfig(
         sandbox_image = "%s"
         restrict_oom_score_adj = %s
         disable_hugetlb_controller = false
-        netns_mounts_under_state_dir = true
         stream_server_address = "127.0.0.1"
         stream_server_port = "0"
 
@@ -81,7 +80,7 @@ record ContainerdConfig(
                         quoted(files.directory().resolve("opt")),
                         BuiltInImage.PAUSE.reference(),
                         restrictOomScores,
-                        quoted(files.cniPlugins()),
+                        quoted(files.cniLaunchers()),
                         quoted(files.network(nodes.getFirst())),
                         snapshotter.plugin,
                         quoted(nodes.getFirst()),

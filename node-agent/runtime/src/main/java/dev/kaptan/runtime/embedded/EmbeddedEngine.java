@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ProcessResult;
@@ -7,6 +9,7 @@ import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
+import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.runtime.host.PrivateDirectories;
 import dev.kaptan.runtime.kernel.OomScores;
@@ -18,7 +21,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +150,8 @@ public final class EmbeddedEngine {
                         PodCidrs.parse(podRanges),
                         files.iptables(),
                         builtInCni,
-                        Files.exists(files.nodeRange()) ? files.nodeBridge() : null);
+                        files.hasSeparateNodes() ? files.nodeBridge() : null,
+                        new NodeWrappers(files)::linkLaunchers);
         return CriSettings.of(node, files.socket(), node, logs, network).withCgroup(files.cgroup());
     }
 
@@ -175,7 +178,7 @@ public final class EmbeddedEngine {
                                             snapshotter,
                                             !allowsNegativeOomScores(),
                                             settings.registries(),
-                                            Files.exists(files.nodeRange()))
+                                            files.hasSeparateNodes())
                                     .text();
             if (snapshotter == Snapshotter.NATIVE && !config.equals(writtenConfig())) {
                 progress.accept(
@@ -205,35 +208,39 @@ public final class EmbeddedEngine {
             Files.createDirectories(files.network(node));
         }
         new RegistryHostsWriter(settings.registries()).write(files.registries());
-        link(files.iptables(), engineBinaries.iptables());
-        link(files.ip6tables(), engineBinaries.iptables().resolveSibling("ip6tables"));
-        link(files.ctr(), engineBinaries.ctr());
-        linkCniPlugins(
-                engineBinaries.plugins(),
-                Files.exists(files.nodeRange())
-                        ? new NamespaceWrappers(files, engineBinaries).write(settings.nodes())
-                        : null);
+        NodeWrappers.link(files.iptables(), engineBinaries.iptables());
+        NodeWrappers.link(files.ip6tables(), engineBinaries.iptables().resolveSibling("ip6tables"));
+        NodeWrappers.link(files.ctr(), engineBinaries.ctr());
+        new NodeWrappers(files).write(engineBinaries, settings.nodes());
+        sharePodNamespaces();
     }
 
-    /** Keeps a plugin that a Pod has installed in place of the engine's. */
-    private void linkCniPlugins(Path source, @Nullable Path wrapper) throws IOException {
-        var directory = Files.createDirectories(files.cniPlugins());
-        try (var plugins = Files.newDirectoryStream(source, Files::isRegularFile)) {
-            for (var plugin : plugins) {
-                var link = directory.resolve(plugin.getFileName());
-                if (!Files.isRegularFile(link, LinkOption.NOFOLLOW_LINKS)) {
-                    link(link, wrapper == null ? plugin : wrapper);
-                }
+    /**
+     * Lets the node agent of a service mesh see the namespaces of later Pods, also on a host
+     * without shared mounts. {@code ip netns} does the same. A new mount would hide those that
+     * exist.
+     */
+    private static void sharePodNamespaces() throws IOException {
+        var directory = Files.createDirectories(Path.of("/run/netns"));
+        if (HostMounts.isMountPoint(directory) || EngineUninstaller.children(directory).isEmpty()) {
+            var failure = HostMounts.makeShared(directory);
+            if (failure != null) {
+                LOG.debug("{} is not a shared mount: {}", directory, failure);
             }
         }
     }
 
-    private static void link(Path link, Path target) throws IOException {
-        if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target)) {
-            return; // a running engine may be using it
+    /** Returns whether a running container has mounted its node's CNI configuration. */
+    public static boolean isCniInstaller(Path directory, String node, String containerId) {
+        var files = new EngineDirectoryLayout(directory);
+        try {
+            return new ObjectMapper()
+                    .readTree(files.tasks().resolve(containerId).resolve("config.json").toFile())
+                    .findValuesAsText("source")
+                    .contains(files.network(node).toRealPath().toString());
+        } catch (IOException exited) {
+            return false;
         }
-        Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, target);
     }
 
     private String writtenConfig() throws IOException {

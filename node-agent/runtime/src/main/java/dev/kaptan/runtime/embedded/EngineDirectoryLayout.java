@@ -4,6 +4,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -115,6 +116,10 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("wrappers").resolve(name);
     }
 
+    boolean hasSeparateNodes() {
+        return Files.exists(nodeRange());
+    }
+
     String nodeBridge() {
         return bridge() + "n";
     }
@@ -128,9 +133,19 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("net").resolve(node);
     }
 
-    /** Returns containerd's CNI plugin directory: links to the engine's, and what Pods add. */
+    /** Returns the nodes' {@code /opt/cni/bin}: links to the engine's, and what Pods add. */
     Path cniPlugins() {
         return directory.resolve("cni-plugins");
+    }
+
+    /** Returns the directory from which containerd starts each of the {@link #cniPlugins}. */
+    Path cniLaunchers() {
+        return directory.resolve("cni-launchers");
+    }
+
+    /** Returns the directory with the OCI bundle of each running container, by its ID. */
+    Path tasks() {
+        return state().resolve("io.containerd.runtime.v2.task").resolve(NAMESPACE);
     }
 
     /** The directory in which CNI records addresses. */

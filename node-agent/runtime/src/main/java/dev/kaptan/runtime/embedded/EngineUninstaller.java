@@ -5,6 +5,7 @@ import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     private static final Path CNI_STATE = Path.of("/var/lib/cni");
     private static final Path SHIMS = Path.of("/run/containerd");
     private static final Pattern SHIM_SOCKET = Pattern.compile(SHIMS + "/s/\\p{XDigit}+");
+    private static final Pattern POD_NAMESPACE =
+            Pattern.compile("\"(?:NetNSPath|path)\":\"(/var/run/netns/cni-[-0-9a-f]{36})\"");
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
     /**
@@ -46,6 +49,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         new ContainerdProcess(files).stop();
         new ContainerdProcess(files).killContainers();
         removeShimSockets();
+        removePodNamespaces();
         new NodeNetwork(files.directory()).remove();
         HostMounts.detachBelow(files.state());
         FileTrees.delete(files.state());
@@ -61,11 +65,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
      * in {@code address}, or since containerd 2 in {@code bootstrap.json}.
      */
     private void removeShimSockets() throws IOException {
-        var tasks =
-                files.state()
-                        .resolve("io.containerd.runtime.v2.task")
-                        .resolve(EngineDirectoryLayout.NAMESPACE);
-        for (var task : children(tasks)) {
+        for (var task : children(files.tasks())) {
             for (var file : List.of(task.resolve("address"), task.resolve("bootstrap.json"))) {
                 var socket = SHIM_SOCKET.matcher(Files.exists(file) ? Files.readString(file) : "");
                 if (socket.find()) {
@@ -75,6 +75,25 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         }
         removeIfEmpty(SHIMS.resolve("s"));
         removeIfEmpty(SHIMS);
+    }
+
+    /**
+     * Removes the network namespaces of this engine's sandboxes, which are among those of other
+     * programs. The bundles name them, and so does the JSON in containerd's database.
+     */
+    private void removePodNamespaces() throws IOException {
+        var records =
+                Stream.concat(
+                        Stream.of(files.root().resolve("io.containerd.metadata.v1.bolt/meta.db")),
+                        children(files.tasks()).stream().map(task -> task.resolve("config.json")));
+        for (var file : records.filter(Files::exists).toList()) {
+            var found = POD_NAMESPACE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+            while (found.find()) {
+                var namespace = Path.of(found.group(1));
+                HostMounts.detachBelow(namespace);
+                Files.deleteIfExists(namespace);
+            }
+        }
     }
 
     private void removeNetwork() throws IOException {
@@ -131,7 +150,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         }
     }
 
-    private static List<Path> children(Path dir) throws IOException {
+    static List<Path> children(Path dir) throws IOException {
         if (!Files.isDirectory(dir)) {
             return List.of();
         }

@@ -57,7 +57,7 @@ public final class HostMounts {
             return null;
         }
         var place = directory.toString();
-        var failure = mount("--bind", place, place);
+        var failure = isMountPoint(directory) ? null : mount("--bind", place, place);
         return failure == null ? mount("--make-shared", place) : failure;
     }
 

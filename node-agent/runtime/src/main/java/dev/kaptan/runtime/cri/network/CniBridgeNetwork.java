@@ -140,6 +140,11 @@ public final class CniBridgeNetwork implements CniNetwork {
             throw networkFailure("host ports require the iptables command on this host");
         }
         requireConfiguration();
+        try {
+            settings.plugins().run();
+        } catch (IOException e) {
+            throw configurationFailure(e);
+        }
         rules.forEach(BridgeIptablesRules::ensurePeriodically);
     }
 

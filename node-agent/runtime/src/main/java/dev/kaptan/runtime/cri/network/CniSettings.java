@@ -6,6 +6,7 @@ import dev.kaptan.runtime.address.PodCidrs;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.file.Path;
 
 /** Selects the configuration of the sandboxes' network. */
@@ -34,7 +35,8 @@ public sealed interface CniSettings {
             PodCidrs clusterCidr,
             Path iptables,
             boolean attachesPods,
-            @Nullable String nodeBridge)
+            @Nullable String nodeBridge,
+            PluginScan plugins)
             implements CniSettings {
 
         public Bridge {
@@ -46,6 +48,13 @@ public sealed interface CniSettings {
                         "bridge must be the name of an interface, is " + bridge);
             }
         }
+    }
+
+    /**
+     * Makes the plugins that add-ons have installed since the last call available to the engine.
+     */
+    interface PluginScan {
+        void run() throws IOException;
     }
 
     /** The engine's existing CNI configuration is used unchanged. */

@@ -17,7 +17,8 @@ class BridgeCniConfigTest {
         var cluster = PodCidrs.parse("10.244.0.0/16");
         return BridgeCniConfig.text(
                 "node-1",
-                new CniSettings.Bridge(directory, directory, "br0", cluster, directory, true, null),
+                new CniSettings.Bridge(
+                        directory, directory, "br0", cluster, directory, true, null, () -> {}),
                 PodCidrs.parse(podCidr));
     }
 

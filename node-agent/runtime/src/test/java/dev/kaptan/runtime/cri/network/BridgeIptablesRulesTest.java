@@ -48,7 +48,8 @@ class BridgeIptablesRulesTest {
                                 PodCidrs.parse("10.244.0.0/16"),
                                 iptables,
                                 true,
-                                null),
+                                null,
+                                () -> {}),
                         IpPrefix.parse("10.244.0.0/16"));
         rules.ensurePeriodically();
         Files.writeString(iptables, COMMAND);
