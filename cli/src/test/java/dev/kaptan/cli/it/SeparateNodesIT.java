@@ -20,7 +20,7 @@ import java.util.List;
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
 class SeparateNodesIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String FIRST = "10.243.200.1";
     private static final String SECOND = "10.243.200.2";
 

@@ -71,21 +71,17 @@ public final class BridgeDevice {
                                         && kernel.call(SIOCSIFHWADDR)
                                         && ranges.stream()
                                                 .allMatch(range ->
-                                                        range.family() == IpFamily.IPV4
-                                                                ? addIpv4(
-                                                                        request,
-                                                                        kernel,
-                                                                        Ipv4Cidr.parse(
-                                                                                range.toString()))
-                                                                : kernel.call(SIOCGIFINDEX)
-                                                                        && addIpv6(
-                                                                                name,
-                                                                                request.getInt(
-                                                                                        VALUE),
-                                                                                range))
+                                                        addAddress(name, request, kernel, range))
                                         && kernel.call(SIOCGIFFLAGS)
                                         && kernel.call(up(request)))
                 && ranges.stream().allMatch(BridgeDevice::enableForwarding);
+    }
+
+    private static boolean addAddress(
+            String name, ByteBuffer request, InterfaceIoctl kernel, IpPrefix range) {
+        return range.family() == IpFamily.IPV4
+                ? addIpv4(request, kernel, Ipv4Cidr.parse(range.toString()))
+                : kernel.call(SIOCGIFINDEX) && addIpv6(name, request.getInt(VALUE), range);
     }
 
     private static boolean enableForwarding(IpPrefix range) {

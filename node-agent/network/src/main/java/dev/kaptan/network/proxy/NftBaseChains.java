@@ -1,7 +1,5 @@
 package dev.kaptan.network.proxy;
 
-import java.util.stream.Collectors;
-
 /**
  * Generates the table's base chains in {@code nft -f} syntax. {@code nat} chains see only the first
  * packet of a connection, and the other chains return early for established connections.
@@ -12,6 +10,9 @@ record NftBaseChains(ProxySettings settings) {
      * Matches packets of Pods and local nodes that arrived on the interface that routes to them.
      */
     private static final String INTERNAL = "ip saddr @bridged fib saddr . iif oif exists";
+
+    private static final String BRIDGED =
+            "set bridged { type ipv4_addr; flags interval; elements = { %s }; }\n";
 
     /**
      * The NAT chains for Services, host ports and masquerading. The container engine has its own
@@ -197,11 +198,9 @@ record NftBaseChains(ProxySettings settings) {
                         ? ""
                         : DROP_EXTERNAL.formatted(
                                 NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY, INTERNAL, networks);
+        var bridged = String.join(", ", settings.bridgedNetworks().toList());
         var chains =
-                "set bridged { type ipv4_addr; flags interval; elements = { %s }; }\n"
-                                .formatted(
-                                        settings.bridgedNetworks()
-                                                .collect(Collectors.joining(", ")))
+                BRIDGED.formatted(bridged)
                         + NAT.formatted(
                                 open ? "" : INTERNAL,
                                 PodHostPort.nodeMask(family),

@@ -152,8 +152,7 @@ final class HostRouteProgrammer {
         command.addAll(List.of(nextHop));
         command.addAll(List.of("proto", PROTOCOL));
         if (nextHop.length > 0) {
-            // NetworkPolicies thus tell a host's own packets from those that it forwards (RFC
-            // 5082).
+            // No forwarded packet has this TTL, so policies know the host's own (RFC 5082).
             command.addAll(List.of("hoplimit", "255"));
         }
         return host.run(command);

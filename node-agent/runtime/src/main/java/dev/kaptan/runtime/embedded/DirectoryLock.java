@@ -8,10 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
-/**
- * A file lock that keeps a running cluster and the update command from changing the same programs
- * concurrently.
- */
+/** A file lock that keeps two processes from changing a directory at once. */
 public record DirectoryLock(FileChannel channel) implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
