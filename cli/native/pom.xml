@@ -91,6 +91,7 @@
                 </goals>
                 <configuration>
                   <outputFile>${native.jar}</outputFile>
+                  <createDependencyReducedPom>false</createDependencyReducedPom>
                   <artifactSet>
                     <excludes>
                       <!-- Only Actuator serves metrics as protobuf. -->
