@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.cluster.UpstreamProcess;
-import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -44,7 +42,7 @@ class ChainedCniIT {
               volumes:
               - {name: config, hostPath: {path: /etc/cni/net.d}}
               - {name: plugins, hostPath: {path: /opt/cni/bin}}
-              - {name: namespaces, hostPath: {path: /var/run/netns}}
+              - {name: namespaces, hostPath: {path: /run/netns}}
             """;
 
     /** The plugin rejects Pods by name. Without ports, portmap only passes the result on. */
@@ -157,11 +155,8 @@ class ChainedCniIT {
     }
 
     private void startInstaller(SimulatedHost host) throws IOException {
-        var archive = scratch.resolve("busybox.tar").toString();
-        ExternalCommand.of("docker", "save", "-o", archive, "busybox:1.36").run(TIMEOUT).orThrow();
-        host.kaptan("load", archive);
-        var manifest = Files.writeString(scratch.resolve("installer.yaml"), INSTALLER);
-        host.kubectl("apply", "-f", manifest.toString());
+        host.kaptan("load", SimulatedHost.saveBusybox(scratch));
+        host.apply(INSTALLER);
         host.kubectl("wait", "--for=condition=Ready", "pod/installer", "--timeout=3m");
     }
 

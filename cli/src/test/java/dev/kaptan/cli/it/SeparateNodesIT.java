@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The nodes of {@code --nodes} on the embedded engine are separate hosts to the network. */
 @NeedsEngine
@@ -125,8 +126,12 @@ class SeparateNodesIT {
 
             host.kaptan("reset");
             assertThat(agents(host)).isEmpty();
-            assertThat(host.shell("nft list ruleset; ip link; ip route; ip rule; ls /var/lib"))
-                    .doesNotContain("kaptan", "veth", "10.243.");
+            // The kernel removes the links of a namespace in the background.
+            TestCluster.eventually(
+                    "a clean host",
+                    TIMEOUT,
+                    () -> host.shell("nft list ruleset; ip link; ip route; ip rule; ls /var/lib"),
+                    left -> Stream.of("kaptan", "veth", "10.243.").noneMatch(left::contains));
         }
     }
 
