@@ -163,7 +163,7 @@ class SwaggerUiTest {
         // Execute does nothing while a required parameter is empty.
         browser.awaitValue(
                 "[...document.querySelectorAll('.is-open tr[data-param-in=path] input')].every(e =>"
-                    + " e.value)",
+                        + " e.value)",
                 "true");
     }
 
