@@ -94,6 +94,7 @@ class SeparateNodesIT {
                     "agent-2",
                     "xargs -0 -n1 </proc/1/environ | grep HOSTNAME",
                     "HOSTNAME=node-2");
+            inPod(host, "agent-2", "cat /etc/hostname", "node-2");
             inPod(host, "agent-2", "nslookup -type=a printer.example", "192.0.2.77");
             inPod(host, "web-2", "nslookup -type=a host.kaptan.internal", FIRST);
             try (var _ =
@@ -116,7 +117,7 @@ class SeparateNodesIT {
 
             assertThat(neighbor.shell("curl -s -m 2 " + SECOND + ":9100 || echo exit $?"))
                     .contains("exit 28");
-            neighbor.shell("ip route delete default"); // it now answers only a masqueraded packet
+            neighbor.shell("ip route delete default"); // it now reaches only its own subnet
             inPod(host, "web-2", "timeout 2 wget http://192.0.2.2:1 2>&1", "refused");
 
             host.apply(POLICY);

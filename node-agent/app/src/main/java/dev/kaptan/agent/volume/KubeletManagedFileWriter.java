@@ -48,9 +48,7 @@ public final class KubeletManagedFileWriter {
             var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
             var fitting = desired.truncated();
             writeReadable(directories.resolvConf(uid), fitting.text());
-            writeReadable(
-                    directories.hostname(uid),
-                    SandboxSpecFactory.kernelHostname(pod, hostname, dns.get().domain()) + "\n");
+            writeReadable(directories.hostname(uid), hostname(pod, hostname) + "\n");
             return fitting.truncationWarnings(desired);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -67,6 +65,12 @@ public final class KubeletManagedFileWriter {
         return PodAccessors.usesHostNetwork(pod) || ips.isEmpty()
                 ? HostsFile.ofHost(readHost("hosts"), pod)
                 : HostsFile.ofPod(pod, hostname, ips, dns.get().domain());
+    }
+
+    private String hostname(Pod pod, String hostname) {
+        return PodAccessors.usesHostNetwork(pod)
+                ? pod.getSpec().getNodeName()
+                : SandboxSpecFactory.kernelHostname(pod, hostname, dns.get().domain());
     }
 
     private String readHost(String name) throws IOException {
