@@ -6,8 +6,11 @@ import dev.kaptan.cli.cluster.UpstreamProcess;
 import dev.kaptan.cli.it.LaunchedCluster;
 import dev.kaptan.testing.ExternalCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +27,11 @@ import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
-/** Explores operators that are separate processes: one with seeded bugs, and broken ones. */
+/**
+ * Explores operators that are separate processes: one with seeded bugs, and broken ones. A run
+ * waits for half of its time, so the long tests are concurrent; on the class, the annotation would
+ * also run them beside other classes.
+ */
 class ExploreIT {
 
     private static final Path PROJECT =
@@ -72,6 +79,7 @@ class ExploreIT {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theCorrectOperatorHasEveryPropertyAlthoughItWritesADateAndAPassword() throws Exception {
         var output = launcher("--timeout=3s", OPERATOR).run(TIMEOUT).orThrow();
 
@@ -112,6 +120,7 @@ class ExploreIT {
                     already-exists-is-fatal  | create:lost-response:create:configmaps:explore/ada-lock:1  | found "name in use"
                     two-writes-one-check     | create:restart-before:create:secrets:explore/ada:1         | Secret explore/ada: expected 1, found 0
                     """)
+    @Execution(ExecutionMode.CONCURRENT)
     void aBugThatNeedsAFaultIsBlamedOnIt(String bug, String check, String difference) {
         var quiet = bug.equals("stale-cache") ? " --quiet-period=700ms" : "";
 
@@ -140,6 +149,7 @@ class ExploreIT {
                     no-owner                | --only=cleans-up                            | Cleans up           | Secret explore/ada: expected 0, found 1
                     lists-pods              | --only=permissions                          | Has its permissions | cannot list resource "pods"
                     """)
+    @Execution(ExecutionMode.CONCURRENT)
     void eachPropertyFindsItsBugOnce(String bug, String options, String property, String evidence) {
         assertThat(explore(options, OPERATOR, bug).all())
                 .containsSubsequence("1. " + property + ": ", evidence, "1 finding in")
@@ -147,6 +157,7 @@ class ExploreIT {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
         var result =
                 explore(
@@ -177,6 +188,8 @@ class ExploreIT {
     }
 
     @Test
+    @Tag("extended")
+    @Execution(ExecutionMode.CONCURRENT)
     void aFindingIsInBothReportsUntilTheBaselineAcceptsIt() throws Exception {
         var options =
                 "--skip=idle,level-triggered,heals,sees-every-edit,survives-faults --baseline="
@@ -309,6 +322,7 @@ class ExploreIT {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void upstreamsDeploymentControllerHasNoFindings() throws IOException {
         var sample =
                 Files.writeString(
