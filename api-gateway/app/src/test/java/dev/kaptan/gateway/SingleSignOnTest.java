@@ -226,6 +226,7 @@ class SingleSignOnTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void aBrowserSignsInRenewsItsTokenAndSignsOut() throws Exception {
         assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
         HeadlessBrowser.uninterrupted(() -> {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 
 /** Tests bulk changes and node draining through the web UI. */
 @Tag("integration")
+@Tag("extended")
 class WebUiBulkChangesTest {
 
     private static final String SETTINGS = "/api/v1/namespaces/default/configmaps";

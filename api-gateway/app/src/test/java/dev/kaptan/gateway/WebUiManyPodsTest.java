@@ -21,6 +21,7 @@ import java.time.Duration;
  * number of Pods.
  */
 @Tag("integration")
+@Tag("extended")
 class WebUiManyPodsTest {
 
     private static final int PODS = Integer.getInteger("kaptan.page.pods", 120);

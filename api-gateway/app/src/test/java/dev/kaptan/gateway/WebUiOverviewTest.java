@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 @Tag("integration")
+@Tag("extended")
 class WebUiOverviewTest {
 
     private static final String SUMMARY =

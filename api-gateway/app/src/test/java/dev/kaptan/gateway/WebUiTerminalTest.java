@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 @Tag("integration")
+@Tag("extended")
 class WebUiTerminalTest {
 
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";

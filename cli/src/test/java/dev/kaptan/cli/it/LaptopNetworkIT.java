@@ -7,6 +7,7 @@ import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import java.time.Duration;
  * runs in the host's network namespace, so every socket there is the cluster's.
  */
 @EnabledIf("canSimulateHosts")
+@Tag("extended")
 class LaptopNetworkIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

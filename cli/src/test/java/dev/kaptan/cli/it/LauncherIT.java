@@ -7,6 +7,7 @@ import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.testing.ExternalCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class LauncherIT {
 
     /** As on a host where the training run takes longer than the cache is worth. */
     @Test
+    @Tag("extended")
     void aFailedAotCacheIsAttemptedOncePerBuild() throws Exception {
         var library = brokenBuild().resolve("lib/new.jar");
         assertThat(up())
@@ -95,6 +97,7 @@ class LauncherIT {
     }
 
     @Test
+    @Tag("extended")
     void clustersThatStartConcurrentlyBuildOneCache() throws Exception {
         brokenBuild();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

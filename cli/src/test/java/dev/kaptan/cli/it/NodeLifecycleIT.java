@@ -6,6 +6,7 @@ import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.Sha256;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import java.util.List;
 
 /** What a cluster on the embedded engine keeps on its host, and for how long. */
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
+@Tag("extended")
 class NodeLifecycleIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

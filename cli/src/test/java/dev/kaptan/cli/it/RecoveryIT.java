@@ -1,6 +1,9 @@
 package dev.kaptan.cli.it;
 
+import org.junit.jupiter.api.Tag;
+
 @NeedsEngine
+@Tag("extended")
 class RecoveryIT extends RecoveryScenario {
 
     RecoveryIT() {

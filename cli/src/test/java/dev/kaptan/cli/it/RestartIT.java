@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Tests that a cluster restarts unchanged, whether a user or its supervisor starts it. */
+@Tag("extended")
 class RestartIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

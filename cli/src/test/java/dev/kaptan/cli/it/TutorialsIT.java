@@ -8,6 +8,7 @@ import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class TutorialsIT {
     }
 
     @Test
+    @Tag("extended")
     void scheduling() throws IOException {
         var output = follow("scheduling.md");
 
@@ -78,6 +80,7 @@ class TutorialsIT {
     }
 
     @Test
+    @Tag("extended")
     void restClients() throws IOException {
         var page = Files.readString(LaunchedCluster.ROOT.resolve("docs/tutorials/rest-clients.md"));
         Files.writeString(home.resolve("Scale.java"), page.split("```java\n")[1].split("```")[0]);

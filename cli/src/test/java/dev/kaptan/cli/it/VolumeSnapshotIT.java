@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
 /** Tests that a running Pod returns to the data that it had when a snapshot was saved. */
 @NeedsEngine
+@Tag("extended")
 class VolumeSnapshotIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Set;
 
 /** Tests how the kubelet and the controllers handle Pods, on two nodes with real containers. */
 @NeedsEngine
+@Tag("extended")
 class WorkloadsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

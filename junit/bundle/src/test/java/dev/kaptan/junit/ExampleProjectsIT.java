@@ -9,6 +9,7 @@ import dev.kaptan.testing.ExampleProject;
 import dev.kaptan.testing.OlderJavaHomes;
 
 import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class ExampleProjectsIT {
 
     /** The official client rejects a response with a field that is newer than its models. */
     @Test
+    @Tag("extended")
     void anOldOfficialClientWorksWithAnOldKubernetesVersion() throws Exception {
         PathUtils.copyDirectory(EXAMPLES.resolve("official-client"), project);
         var test = project.resolve("src/test/java/com/example/PodInformerTest.java");
@@ -63,6 +65,7 @@ class ExampleProjectsIT {
      * shows.
      */
     @Test
+    @Tag("extended")
     void theTutorialFindsItsBug() throws Exception {
         PathUtils.copyDirectory(EXAMPLES.resolve("java-operator-sdk"), project);
         var tutorial = Files.readString(Path.of("../../docs/tutorials/find-a-bug.md"));

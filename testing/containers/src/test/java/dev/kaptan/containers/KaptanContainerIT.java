@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +115,7 @@ class KaptanContainerIT {
     }
 
     @Test
+    @Tag("extended")
     void aProgramOnJava17ReachesAService(SimulatedDesktop desktop, @TempDir Path project)
             throws IOException {
         var java = OlderJavaHomes.of("17").resolve("bin/java");
@@ -143,6 +145,7 @@ class KaptanContainerIT {
     }
 
     @Test
+    @Tag("extended")
     void aRejectedManifestFailsTheStartWithItsFile(@TempDir Path directory) throws IOException {
         Files.writeString(
                 directory.resolve("bad.yaml"),

@@ -7,11 +7,13 @@ import dev.kaptan.runtime.ContainerRuntimeContract;
 import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.RuntimeHandler;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
+@Tag("extended")
 class Containerd2RuntimeIT extends ContainerRuntimeContract {
 
     private static TestContainerd containerd;

@@ -4,10 +4,12 @@ import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
 import dev.kaptan.runtime.StreamsContract;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
+@Tag("extended")
 class Containerd2StreamsIT extends StreamsContract {
 
     private static TestContainerd containerd;

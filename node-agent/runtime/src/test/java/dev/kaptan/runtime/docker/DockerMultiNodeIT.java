@@ -4,6 +4,9 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.MultiNodeContract;
 import dev.kaptan.runtime.NodeUnderTest;
 
+import org.junit.jupiter.api.Tag;
+
+@Tag("extended")
 class DockerMultiNodeIT extends MultiNodeContract {
 
     private DockerTestNode node;

@@ -15,6 +15,7 @@ import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Tests the network of nodes that share a Docker engine. */
+@Tag("extended")
 class DockerNetworkIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -7,10 +7,12 @@ import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamsContract;
 import dev.kaptan.runtime.TestCommands;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
+@Tag("extended")
 class DockerStreamsIT extends StreamsContract {
 
     private static final int KILLED = 137;

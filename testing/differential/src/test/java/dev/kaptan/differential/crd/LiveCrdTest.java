@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 
 /** Runs all cases on both servers. */
 @Tag("integration")
+@Tag("extended")
 class LiveCrdTest {
 
     private static final int REPEATS = 5;

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 
 /** Compares Kaptan's controllers and scheduler with upstream's in all scenarios. */
 @Tag("integration")
+@Tag("extended")
 class LiveScenariosTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int ATTEMPTS = 3;
