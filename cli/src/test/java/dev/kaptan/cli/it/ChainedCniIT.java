@@ -42,7 +42,7 @@ class ChainedCniIT {
               volumes:
               - {name: config, hostPath: {path: /etc/cni/net.d}}
               - {name: plugins, hostPath: {path: /opt/cni/bin}}
-              - {name: namespaces, hostPath: {path: /run/netns}}
+              - {name: namespaces, hostPath: {path: /var/run/netns}}
             """;
 
     /** The plugin rejects Pods by name. Without ports, portmap only passes the result on. */

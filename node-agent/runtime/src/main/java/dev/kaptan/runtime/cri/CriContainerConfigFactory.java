@@ -24,6 +24,7 @@ import dev.kaptan.runtime.cri.log.LogFiles;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -182,19 +183,31 @@ final class CriContainerConfigFactory {
         }
     }
 
+    /** containerd 1.6 checks the propagation of the wrong mount if a parent directory is a link. */
+    private static String source(Mount mount) {
+        var path = Path.of(mount.hostPath());
+        if (!Files.exists(path)) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.CREATE,
+                    "mount source path does not exist: " + mount.hostPath());
+        }
+        try {
+            return mount.propagation() == Mount.Propagation.NONE
+                    ? mount.hostPath()
+                    : path.toRealPath().toString();
+        } catch (IOException unresolvable) {
+            return mount.hostPath(); // some links in /proc name no file
+        }
+    }
+
     /**
      * Converts a mount. Rejects a missing host path, which containerd would create as a directory.
      * In a user namespace the mount is ID-mapped, so files have the same owners inside as on the
      * host.
      */
     private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount, UserNamespace users) {
-        if (!Files.exists(Path.of(mount.hostPath()))) {
-            throw ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.CREATE,
-                    "mount source path does not exist: " + mount.hostPath());
-        }
         return dev.kaptan.cri.api.Cri.Mount.newBuilder()
-                .setHostPath(mount.hostPath())
+                .setHostPath(source(mount))
                 .setContainerPath(mount.containerPath())
                 .addAllUidMappings(users.getUidsList())
                 .addAllGidMappings(users.getGidsList())
