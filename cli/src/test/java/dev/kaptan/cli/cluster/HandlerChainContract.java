@@ -24,11 +24,13 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -343,6 +345,7 @@ abstract class HandlerChainContract {
                             + "?watch=true&fieldSelector=metadata.name%3D"
                             + name;
             var first = new CompletableFuture<String>();
+            var pinged = new AtomicBoolean();
             var client = jdkClient();
             try {
                 client.newWebSocketBuilder()
@@ -355,6 +358,14 @@ abstract class HandlerChainContract {
                                 URI.create(url),
                                 new java.net.http.WebSocket.Listener() {
                                     @Override
+                                    public CompletionStage<?> onPing(
+                                            java.net.http.WebSocket socket, ByteBuffer payload) {
+                                        pinged.set(true);
+                                        socket.request(1);
+                                        return null;
+                                    }
+
+                                    @Override
                                     public CompletionStage<?> onText(
                                             java.net.http.WebSocket socket,
                                             CharSequence text,
@@ -366,6 +377,7 @@ abstract class HandlerChainContract {
                         .join();
 
                 assertThat(first.get()).contains("\"ADDED\"", name);
+                assertThat(pinged.get()).as("pinged first").isEqualTo(url.startsWith("ws:"));
             } finally {
                 client.shutdownNow();
             }

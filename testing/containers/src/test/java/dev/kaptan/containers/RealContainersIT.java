@@ -10,6 +10,7 @@ import dev.kaptan.junit.KaptanTest;
 import dev.kaptan.junit.Manifests;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.Polling;
+import dev.kaptan.testing.WebSocketProbe;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +28,18 @@ import java.util.concurrent.TimeUnit;
 @ExtendWith(DesktopExtension.class)
 @KaptanTest(containers = true, nodes = 2)
 class RealContainersIT {
+
+    @Test
+    void aWebSocketWaitsForAPongButNotForever(ClusterConnection connection) throws IOException {
+        var frames =
+                WebSocketProbe.firstFrames(
+                        URI.create(connection.url() + "/api/v1/namespaces?watch=true"));
+
+        assertThat(frames)
+                .extracting(WebSocketProbe.Frame::opcode)
+                .containsExactly(WebSocketProbe.PING, WebSocketProbe.TEXT);
+        assertThat(frames.getLast().delay()).isGreaterThan(Duration.ofSeconds(1));
+    }
 
     @Test
     @Manifests("greeter.yaml")

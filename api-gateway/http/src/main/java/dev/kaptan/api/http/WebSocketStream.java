@@ -18,11 +18,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends messages to a WebSocket client and ignores the client's. Public because Jetty calls
@@ -32,6 +34,10 @@ public final class WebSocketStream implements Session.Listener.AutoDemanding {
 
     private static final Logger log = LoggerFactory.getLogger(WebSocketStream.class);
 
+    /** How long messages wait for a client that does not respond to the first ping. */
+    public static final Duration PONG_TIMEOUT = Duration.ofSeconds(2);
+
+    private final CountDownLatch pong = new CountDownLatch(1);
     private final WebSocketWriter writer;
     private final Runnable ended;
     private final Executor threads;
@@ -100,6 +106,7 @@ public final class WebSocketStream implements Session.Listener.AutoDemanding {
 
     private void write(Session session) {
         try {
+            awaitClient(session);
             writer.writeTo((message, text) -> send(session, message, text));
             session.close();
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -108,6 +115,22 @@ public final class WebSocketStream implements Session.Listener.AutoDemanding {
         } finally {
             ended.run();
         }
+    }
+
+    /**
+     * Without TLS, the JDK's client may lose data that arrives together with the handshake's
+     * response. A pong shows that it has completed the handshake.
+     */
+    private void awaitClient(Session session) throws InterruptedException {
+        if (!session.isSecure()) {
+            session.sendPing(ByteBuffer.allocate(0), org.eclipse.jetty.websocket.api.Callback.NOOP);
+            pong.await(PONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Override
+    public void onWebSocketPong(ByteBuffer payload) {
+        pong.countDown();
     }
 
     private static void send(Session session, ByteBuffer message, boolean text) throws IOException {

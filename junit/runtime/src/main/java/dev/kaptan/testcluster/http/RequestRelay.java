@@ -2,6 +2,7 @@ package dev.kaptan.testcluster.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.api.http.WebSocketStream;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -15,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends one request to a remote API server, as {@code kubectl proxy} does. It then copies bytes in
@@ -27,6 +31,9 @@ import java.util.EnumSet;
 record RequestRelay(Request request, String rawPath, @Nullable String user) {
 
     private static final int BUFFER_BYTES = 16 * 1024;
+
+    /** An empty ping frame (RFC 6455, section 5.5.2). */
+    private static final byte[] PING = {(byte) 0x89, 0};
 
     /** Returns when the response has ended. The caller must close the client's connection. */
     void run(RemoteServer remote, byte[] body) throws IOException {
@@ -41,10 +48,34 @@ record RequestRelay(Request request, String rawPath, @Nullable String user) {
                             (upgraded ? statusLine : statusLine + "Connection: close\r\n")
                                     .getBytes(ISO_8859_1)));
             var toServer = upgraded ? server.getOutputStream() : OutputStream.nullOutputStream();
+            var clientSent = new CountDownLatch(1);
             BlockingIoThreads.builder()
                     .name("kaptan-relay")
-                    .start(() -> copyFromClient(toServer, server));
+                    .start(() -> copyFromClient(toServer, server, clientSent));
+            if (upgraded && request.getHeaders().contains(HttpHeader.UPGRADE, "websocket")) {
+                completeHandshake(server.getInputStream(), clientSent);
+            }
             copyToClient(server);
+        }
+    }
+
+    /**
+     * Copies the headers, and waits for the client as {@link WebSocketStream} does without TLS. The
+     * server ignores the pong.
+     */
+    private void completeHandshake(InputStream server, CountDownLatch clientSent)
+            throws IOException {
+        String line;
+        do {
+            line = readLine(server);
+            write(ISO_8859_1.encode(line));
+        } while (!line.isBlank());
+        write(ByteBuffer.wrap(PING));
+        try {
+            clientSent.await(WebSocketStream.PONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the server is stopping");
         }
     }
 
@@ -99,11 +130,12 @@ record RequestRelay(Request request, String rawPath, @Nullable String user) {
         }
     }
 
-    private void copyFromClient(OutputStream out, Socket server) {
+    private void copyFromClient(OutputStream out, Socket server, CountDownLatch sent) {
         var buffer = BufferUtil.allocate(BUFFER_BYTES);
         try (server) {
             for (int count; (count = client().fill(buffer)) >= 0; BufferUtil.clear(buffer)) {
                 if (count > 0) {
+                    sent.countDown();
                     BufferUtil.writeTo(buffer, out);
                 } else {
                     try (var readable = Blocker.callback()) {
