@@ -503,23 +503,19 @@
         <kaptan.its.without>smoke | robustness</kaptan.its.without>
       </properties>
     </profile>
-    <!-- Two parts of the integration tests. CI has time for the first (ADR 104). -->
+    <!-- Added to integration, each selects one part of it. .ci/run has time for the first (ADR 104). -->
     <profile>
-      <id>integration-core</id>
+      <id>core</id>
       <properties>
-        <kaptan.tests.only>integration</kaptan.tests.only>
         <kaptan.tests.without>extended | robustness</kaptan.tests.without>
-        <kaptan.its.only/>
         <kaptan.its.without>smoke | extended | robustness</kaptan.its.without>
       </properties>
     </profile>
     <profile>
-      <id>integration-extended</id>
+      <id>extended</id>
       <properties>
         <kaptan.tests.only>extended</kaptan.tests.only>
-        <kaptan.tests.without>robustness</kaptan.tests.without>
         <kaptan.its.only>extended</kaptan.its.only>
-        <kaptan.its.without>robustness</kaptan.its.without>
       </properties>
     </profile>
     <!-- Only the long scenarios. -->
