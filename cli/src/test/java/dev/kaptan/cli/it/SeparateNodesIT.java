@@ -125,6 +125,8 @@ class SeparateNodesIT {
             inPod(host, "web-1", get(FIRST + ":30002"), "failed");
             onHost(host, "127.0.0.1", "web-2");
 
+            assertThat(host.shell("ip rule")).as("without a VPN").doesNotContain("10.244.");
+
             host.kaptan("reset");
             assertThat(agents(host)).isEmpty();
             // The kernel removes the links of a namespace in the background.
@@ -206,7 +208,8 @@ class SeparateNodesIT {
     }
 
     private void start(SimulatedHost host) throws IOException {
-        assertThat(host.kaptan("up", "--engine=embedded", "--nodes=2"))
+        // The two nodes fill the Pod CIDR.
+        assertThat(host.kaptan("up", "--engine=embedded", "--nodes=2", "--pod-cidr=10.244.0.0/23"))
                 .contains("2 of 2 nodes ready");
         host.kaptan("load", SimulatedHost.saveBusybox(scratch));
         host.apply(pods(1) + pods(2) + SERVICES);

@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,6 +14,8 @@ import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Keeps the host's traffic to Pods out of a VPN that uses policy routing, whose rules outrank even
@@ -22,6 +25,7 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodRouteGuard.class);
     private static final int ANY_PORT = 9;
+    private static final int MAX_NODE_BITS = 16;
 
     /**
      * Returns the source address that the kernel chooses for the end of a range, or null if there
@@ -45,8 +49,16 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
 
     private boolean isDiverted() {
         var bridge = ProxySettings.bridgeAddress(podNetwork);
-        return !bridge.equals(sourceFor(podNetwork))
-                && InterfaceAddresses.allOrEmpty(IpFamily.of(bridge)).contains(bridge);
+        return InterfaceAddresses.allOrEmpty(IpFamily.of(bridge)).contains(bridge)
+                && nodeRanges().map(PodRouteGuard::sourceFor).noneMatch(bridge::equals);
+    }
+
+    /** Returns the CIDRs that nodes can have. Those of other hosts do not lead to the bridge. */
+    private Stream<String> nodeRanges() {
+        var network = IpPrefix.parse(podNetwork);
+        int length = Math.max(network.prefix(), network.family().select(24, 64));
+        return LongStream.range(0, 1L << Math.min(length - network.prefix(), MAX_NODE_BITS))
+                .mapToObj(index -> network.subnet(length, index).toString());
     }
 
     /** Adds a routing rule if packets to Pods do not reach the Pod bridge. */
