@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 class DualStackIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final String ROUTE_TO_DEFAULT_NODE_RANGE = "fd00:10:243:c8::/64 dev lan";
 
     private static final String WORKLOAD =
             """
@@ -86,7 +87,10 @@ class DualStackIT {
         try (var host = host("laptop", "192.0.2.1");
                 var network = new SimulatedRouter()) {
             host.plugInto(network);
+            host.shell("ip route add " + ROUTE_TO_DEFAULT_NODE_RANGE);
             host.kaptan("up", "--engine=embedded", "--nodes=2", "--ip-family=" + option);
+            assertThat(host.shell("ip address")).contains("fd00:10:243:c9::1/64");
+            host.shell("ip route delete " + ROUTE_TO_DEFAULT_NODE_RANGE);
             host.kaptan("load", SimulatedHost.saveBusybox(scratch));
             carriesTraffic(host, "node-2", families);
             assertThat(host.shell("sysctl -n net.ipv6.conf.lan.accept_ra")).startsWith("2");

@@ -48,10 +48,7 @@ public record ClusterNetworkSelector(
                 && AdvertiseAddressChecker.problem(advertised).isEmpty()) {
             HostIpv6.CURRENT.addressBeside(advertised);
         }
-        return new ClusterNetworkSelector(
-                allocator,
-                config,
-                new HostNetworks(host.routes(), host.reserved(), HostIpv6.CURRENT.routes()));
+        return new ClusterNetworkSelector(allocator, config, host.forFamily(selector.family()));
     }
 
     private boolean isSimulated() {

@@ -42,6 +42,7 @@ final class NodeNetworkConfigurer {
             options.nodeNetwork()
                     .claim(
                             HostNetworks.read()
+                                    .forFamily(services.family())
                                     .reserving(
                                             List.of(
                                                     engine.podRange(),

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.host;
 
+import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
@@ -73,6 +74,13 @@ public record HostNetworks(
         } catch (SocketException noInterfaces) {
             return List.of();
         }
+    }
+
+    /** Also reads the host's IPv6 routes, if a cluster of that family has IPv6 ranges. */
+    public HostNetworks forFamily(ClusterIpFamily family) throws IOException {
+        return family == ClusterIpFamily.IPV4
+                ? this
+                : new HostNetworks(routes, reserved, HostIpv6.CURRENT.routes());
     }
 
     public HostNetworks reserving(List<Ipv4Cidr> more) {
