@@ -146,7 +146,10 @@ class WatchTest {
 
     @Test
     void endsTheWatchWhenTheWebSocketClientCloses() throws Exception {
-        var socket = connect(new MessageCollector(), "any");
+        var client = new MessageCollector();
+        var socket = connect(client, "any");
+        events.add("{}"); // after an earlier close, the stream would never start
+        assertThat(client.texts.poll(30, TimeUnit.SECONDS)).isEqualTo("{}");
         socket.sendClose(1000, "bye").join();
         assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
     }

@@ -173,7 +173,8 @@ class ExternalMetricsServerTest {
                                     "10.1.0.7", 10250, "metrics-server.kube-system.svc", "", true));
         }
         assertThat(discovered()).isEqualTo("[theirs, theirs]");
-        await(() -> schemas().contains("theirs"));
+        await(() -> server.get("/openapi/v3").path("paths").has(BASE.substring(1)));
+        assertThat(schemas()).contains("theirs");
 
         server.delete(API_SERVICE);
         await(this::isBuiltIn);

@@ -101,6 +101,7 @@ class ListTest {
         for (int i = 0; i < 5_200; i++) {
             cluster.merge(MAPS + "/m0", "{\"data\":{\"k\":\"" + i + "\"}}");
         }
+        cluster.get(MAPS); // waits until the watch cache has every write
         var failure = cluster.failure(call("GET", MAPS + "?limit=3&continue=" + next(first), ""));
         assertThat(failure.code()).isEqualTo(410);
         assertThat(failure.getMessage())
