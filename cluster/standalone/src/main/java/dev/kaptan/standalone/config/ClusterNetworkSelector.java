@@ -38,7 +38,8 @@ public record ClusterNetworkSelector(
         var allocator = ServiceCidrAllocator.of(dataDirectory);
         var host = HostNetworks.read();
         var selector = new ClusterNetworkSelector(allocator, config, host);
-        if (selector.family() == ClusterIpFamily.IPV4 || selector.isSimulated()) {
+        var family = selector.family();
+        if (family == ClusterIpFamily.IPV4 || selector.isSimulated()) {
             return selector;
         }
         HostIpv6.CURRENT.requireEnabled();
@@ -48,7 +49,7 @@ public record ClusterNetworkSelector(
                 && AdvertiseAddressChecker.problem(advertised).isEmpty()) {
             HostIpv6.CURRENT.addressBeside(advertised);
         }
-        return new ClusterNetworkSelector(allocator, config, host.forFamily(selector.family()));
+        return new ClusterNetworkSelector(allocator, config, host.forFamily(family));
     }
 
     private boolean isSimulated() {
