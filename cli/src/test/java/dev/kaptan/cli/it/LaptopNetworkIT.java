@@ -175,6 +175,12 @@ class LaptopNetworkIT {
         awaitGreeting(service);
         awaitGreeting("hello.localhost");
         assertThat(host.routesVia("vpn0", "203.0.113.1")).isTrue();
+
+        var range = host.kubectl("get", "nodes", "-o=jsonpath={.items[0].spec.podCIDR}");
+        host.shell("ip route add %s dev vpn0 table 221; ip rule add lookup 221".formatted(range));
+
+        TestCluster.eventually(
+                "the route to this node's range", TIMEOUT, () -> !host.routesVia("vpn0", pod));
     }
 
     @Test

@@ -14,18 +14,27 @@ import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Keeps the host's traffic to Pods out of a VPN that uses policy routing, whose rules outrank even
  * the most specific route of the main table (ADR 81).
  */
-record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
+final class PodRouteGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodRouteGuard.class);
     private static final int ANY_PORT = 9;
-    private static final int MAX_NODE_BITS = 16;
+
+    private final PrivilegedHostAccess host;
+    private final String network;
+    private volatile @Nullable String localRange;
+
+    /** Whether packets were still diverted after the rule was added. */
+    private volatile boolean ruleFailed;
+
+    PodRouteGuard(PrivilegedHostAccess host, String network) {
+        this.host = host;
+        this.network = network;
+    }
 
     /**
      * Returns the source address that the kernel chooses for the end of a range, or null if there
@@ -47,34 +56,47 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
         }
     }
 
-    private boolean isDiverted() {
-        var bridge = ProxySettings.bridgeAddress(podNetwork);
-        return InterfaceAddresses.allOrEmpty(IpFamily.of(bridge)).contains(bridge)
-                && nodeRanges().map(PodRouteGuard::sourceFor).noneMatch(bridge::equals);
+    /**
+     * Sets the ranges behind this host's bridges. The rest of the network may be on other nodes.
+     */
+    void setLocalRanges(List<IpPrefix> ranges) {
+        localRange =
+                ranges.stream()
+                        .filter(IpPrefix.parse(network)::contains)
+                        .map(IpPrefix::toString)
+                        .findFirst()
+                        .orElse(null);
     }
 
-    /** Returns the CIDRs that nodes can have. Those of other hosts do not lead to the bridge. */
-    private Stream<String> nodeRanges() {
-        var network = IpPrefix.parse(podNetwork);
-        int length = Math.max(network.prefix(), network.family().select(24, 64));
-        return LongStream.range(0, 1L << Math.min(length - network.prefix(), MAX_NODE_BITS))
-                .mapToObj(index -> network.subnet(length, index).toString());
+    /** Returns whether {@link #ensure} has work to do. Cheap if not. */
+    boolean isOutdated() {
+        return isDiverted() != ruleFailed;
+    }
+
+    private boolean isDiverted() {
+        var range = localRange;
+        var bridge = ProxySettings.bridgeAddress(network);
+        return range != null
+                && !bridge.equals(sourceFor(range))
+                && InterfaceAddresses.allOrEmpty(IpFamily.of(bridge)).contains(bridge);
     }
 
     /** Adds a routing rule if packets to Pods do not reach the Pod bridge. */
     void ensure() throws InterruptedException {
         if (!isDiverted()) {
+            ruleFailed = false;
             return;
         }
         remove();
         rule("add"); // without a priority, the kernel puts it before all others
-        if (isDiverted()) {
+        ruleFailed = isDiverted();
+        if (ruleFailed) {
             LOG.warn(
                     "another route, such as a VPN's, covers the Pod CIDR {}: disconnect it, or"
                             + " recreate the cluster with another --pod-cidr",
-                    podNetwork);
+                    network);
         } else {
-            LOG.info("added a routing rule that keeps {} on the Pod bridge", podNetwork);
+            LOG.info("added a routing rule that keeps {} on the Pod bridge", network);
         }
     }
 
@@ -86,11 +108,11 @@ record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
         host.run(
                 List.of(
                         "ip",
-                        IpFamily.of(podNetwork).select("-4", "-6"),
+                        IpFamily.of(network).select("-4", "-6"),
                         "rule",
                         action,
                         "to",
-                        podNetwork,
+                        network,
                         "lookup",
                         "main"));
     }

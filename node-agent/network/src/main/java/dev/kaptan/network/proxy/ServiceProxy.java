@@ -9,6 +9,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -337,9 +339,21 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         controller.queue().add(SyncKey.RULES);
     }
 
-    /** Schedules a sync if the host's routes to Pods or Services have changed. Cheap if not. */
-    public void checkRoutes() {
-        if (rulesWritten && !routeSources().equals(routeSources)) {
+    /**
+     * Schedules a sync if the host's routes to Pods or Services have changed. Cheap if not.
+     *
+     * @param podCidrs {@code spec.podCIDRs} of this host's Node, empty until they are assigned
+     */
+    public void checkRoutes(List<String> podCidrs) {
+        var local =
+                Stream.concat(podCidrs.stream(), Stream.ofNullable(settings.nodeNetwork()))
+                        .map(IpPrefix::parseOrNull)
+                        .filter(Objects::nonNull)
+                        .toList();
+        routeGuards.forEach(guard -> guard.setLocalRanges(local));
+        if (rulesWritten
+                && (!routeSources().equals(routeSources)
+                        || routeGuards.stream().anyMatch(PodRouteGuard::isOutdated))) {
             routesChanged.set(true);
             controller.queue().add(SyncKey.RULES);
         }

@@ -152,7 +152,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             if (routes != null) {
                 routes.start();
             }
-            Stream.of(startProbe(settings, proxy, routes), proxy, routes)
+            Stream.of(startProbe(settings, proxy, routes, node), proxy, routes)
                     .filter(Objects::nonNull)
                     .forEach(syncers::add);
             families.add(
@@ -247,10 +247,13 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
 
     /** Restores the rules and routes whenever another program has removed them. */
     private static NftTableProbe startProbe(
-            ProxySettings settings, ServiceProxy proxy, @Nullable PodRouteController routes)
+            ProxySettings settings,
+            ServiceProxy proxy,
+            @Nullable PodRouteController routes,
+            Informer<Node> node)
             throws IOException {
         var probe = NftTableProbe.open(settings.family(), settings.table());
-        probe.alsoRun(proxy::checkRoutes);
+        probe.alsoRun(() -> proxy.checkRoutes(podCidrs(node)));
         probe.start(
                 proxy::hasWritten,
                 () -> {
@@ -291,6 +294,14 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         Objects.requireNonNullElse(properties.nodeCidr(), agent.clusterCidr())),
                 Path.of("/etc/resolv.conf"),
                 agent.dataDir().resolve("dns-port"));
+    }
+
+    private static List<String> podCidrs(Informer<Node> nodes) {
+        return nodes.store().list().stream()
+                .map(Node::getSpec)
+                .filter(Objects::nonNull)
+                .flatMap(spec -> spec.getPodCIDRs().stream())
+                .toList();
     }
 
     private static String zone(Informer<Node> nodes) {
