@@ -3,6 +3,7 @@ package dev.kaptan.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
@@ -117,7 +118,7 @@ public abstract class MultiNodeContract {
     @Test
     void publishesHostPorts() throws Exception {
         runtime.updatePodCidr(List.of(node.podCidr()));
-        int port = TestServers.freePort();
+        int port = FreePort.any();
         TestServers.start(runtime, publishing("ports", port), TestServers.WEB);
         Polling.await("host port", TIMEOUT).until(() -> TestServers.connects("127.0.0.1", port));
         assertThatThrownBy(() -> runtime.runSandbox(publishing("clash", port)))

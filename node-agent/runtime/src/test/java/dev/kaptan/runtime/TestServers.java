@@ -2,7 +2,6 @@ package dev.kaptan.runtime;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 
@@ -26,12 +25,6 @@ public final class TestServers {
         String id = runtime.createContainer(runtime.runSandbox(sandbox), spec);
         runtime.startContainer(id);
         return id;
-    }
-
-    public static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     public static boolean connects(String address, int port) {

@@ -2,6 +2,7 @@ package dev.kaptan.differential;
 
 import dev.kaptan.gateway.TestPki;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.testing.FreePort;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -69,7 +70,7 @@ public final class ReplayServer implements AutoCloseable {
         var pki = TestPki.in(directory, "ca");
         var serving = pki.server("apiserver");
         var administrator = pki.client("O=system:masters,CN=kubernetes-admin");
-        int port = UpstreamControlPlane.freePort();
+        int port = FreePort.any();
         var command = new ArrayList<>(List.of(program.toString()));
         command.addAll(
                 UpstreamControlPlane.apiServerFlags(

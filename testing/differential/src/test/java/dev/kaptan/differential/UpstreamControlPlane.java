@@ -2,10 +2,9 @@ package dev.kaptan.differential;
 
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.testing.FreePort;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -32,7 +31,7 @@ public final class UpstreamControlPlane implements AutoCloseable {
 
     private final Deque<Process> processes = new ArrayDeque<>();
     private final Path directory;
-    private final int port = freePort();
+    private final int port = FreePort.any();
     private final ApiClient client = new ApiClient("https://127.0.0.1:" + port, TOKEN);
 
     private UpstreamControlPlane(Path directory) {
@@ -79,7 +78,7 @@ public final class UpstreamControlPlane implements AutoCloseable {
     }
 
     private String startEtcd() throws IOException {
-        var url = "http://127.0.0.1:" + freePort();
+        var url = "http://127.0.0.1:" + FreePort.any();
         launch(
                 assumeInstalled(ETCD),
                 List.of(
@@ -180,14 +179,6 @@ public final class UpstreamControlPlane implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve(program.getFileName() + ".log").toFile())
                         .start());
-    }
-
-    public static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     public ApiClient client() {

@@ -8,14 +8,13 @@ import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -39,10 +38,7 @@ class StoreMemberJoinerTest {
         pki.ensure(
                 new CertificateSubjects(
                         "https://a:1", "https://a:1", List.of("a"), "10.96.0.1", List.of()));
-        URI nobody;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = URI.create("https://127.0.0.1:" + socket.getLocalPort());
-        }
+        var nobody = URI.create("https://127.0.0.1:" + FreePort.any());
         var plane =
                 new ControlPlaneConfig(
                         "192.0.2.2",

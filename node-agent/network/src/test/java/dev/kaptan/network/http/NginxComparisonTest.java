@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.testing.FreePort;
+
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -11,8 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -115,9 +115,7 @@ class NginxComparisonTest {
                         connection.send(response);
                     }
                 });
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nginxPort = free.getLocalPort();
-        }
+        nginxPort = FreePort.any();
         Files.writeString(
                 directory.resolve("nginx.conf"), CONFIGURATION.formatted(nginxPort, pod.port()));
         var program =

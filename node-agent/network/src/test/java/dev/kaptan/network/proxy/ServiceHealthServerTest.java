@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.Test;
 
@@ -30,15 +31,9 @@ class ServiceHealthServerTest {
                 BodyHandlers.ofString());
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Test
     void reportsWhetherThisHostHasEndpoints() throws Exception {
-        int port = freePort();
+        int port = FreePort.any();
         try (var checks = new ServiceHealthServer(List.of("127.0.0.1"))) {
             checks.update(SERVICE, port, 1);
             var healthy = get(port);
@@ -54,7 +49,7 @@ class ServiceHealthServerTest {
             checks.update(SERVICE, port, 0);
             assertThat(get(port).statusCode()).isEqualTo(503);
 
-            int other = freePort(); // chosen only now, because an unused port may be returned twice
+            int other = FreePort.any();
             checks.update(SERVICE, other, 2);
             assertThat(get(other).statusCode()).isEqualTo(200);
             assertThatThrownBy(() -> get(port)).isInstanceOf(ConnectException.class);
@@ -66,7 +61,7 @@ class ServiceHealthServerTest {
 
     @Test
     void listensOnlyOnItsAddresses() throws Exception {
-        int port = freePort();
+        int port = FreePort.any();
         try (var checks = new ServiceHealthServer(List.of("127.0.0.2"))) {
             checks.update(SERVICE, port, 1);
 
@@ -79,7 +74,7 @@ class ServiceHealthServerTest {
         try (var taken = new ServerSocket(0);
                 var checks = new ServiceHealthServer(List.of("127.0.0.1"))) {
             checks.update(SERVICE, taken.getLocalPort(), 1);
-            int port = freePort();
+            int port = FreePort.any();
             checks.update(new ObjectKey("default", "other"), port, 1);
             assertThat(get(port).statusCode()).isEqualTo(200);
         }

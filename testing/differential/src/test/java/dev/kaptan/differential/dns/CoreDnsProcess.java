@@ -1,6 +1,7 @@
 package dev.kaptan.differential.dns;
 
 import dev.kaptan.differential.UpstreamControlPlane;
+import dev.kaptan.testing.FreePort;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ record CoreDnsProcess(Process process, int port) implements AutoCloseable {
      * @param corefile the configuration, with {@code PORT} in place of the port
      */
     static CoreDnsProcess start(Path directory, String corefile) throws IOException {
-        int port = UpstreamControlPlane.freePort();
+        int port = FreePort.any();
         var file = directory.resolve("Corefile-" + port);
         Files.writeString(file, corefile.replace("PORT", Integer.toString(port)));
         var process =
