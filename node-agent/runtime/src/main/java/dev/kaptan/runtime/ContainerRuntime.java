@@ -104,10 +104,10 @@ public interface ContainerRuntime extends AutoCloseable {
     @Nullable Path imageDirectory();
 
     /**
-     * Runs a command to completion and returns its output (at most 1 MiB per stream). A missing
-     * program exits with 126 or 127 and the engine's message. Fails with {@code
-     * ContainerRuntimeException.Kind.EXEC} if the container is not running, and with {@code
-     * EXEC_TIMEOUT} after the timeout, having killed the command if possible.
+     * Runs a command to completion and returns its output (at most 1 MiB per stream). Fails with
+     * {@code ContainerRuntimeException.Kind.EXEC} if the program cannot be started or the container
+     * is not running, and with {@code EXEC_TIMEOUT} after the timeout, having killed the command if
+     * possible.
      */
     ExecResult exec(String containerId, List<String> command, Duration timeout);
 

@@ -368,9 +368,14 @@ public abstract class StreamsContract {
 
     @Test
     void reportsACommandThatDoesNotExist() {
-        var result = runtime.exec(running(spec(TestCommands.FOREVER)), List.of("/none"), TIMEOUT);
-        assertThat(result.exitCode()).isIn(126, 127);
-        assertThat(result.text()).contains("/none");
+        String id = running(spec(TestCommands.FOREVER));
+        assertThatThrownBy(() -> runtime.exec(id, List.of("/none"), TIMEOUT))
+                .isInstanceOfSatisfying(
+                        ContainerRuntimeException.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(Kind.EXEC))
+                .hasMessageContaining("/none");
+        assertThat(runtime.exec(id, List.of("sh", "-c", "/none"), TIMEOUT).exitCode())
+                .isEqualTo(127);
     }
 
     @Test

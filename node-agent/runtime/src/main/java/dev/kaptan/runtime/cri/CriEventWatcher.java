@@ -101,8 +101,13 @@ final class CriEventWatcher implements RuntimeEventSubscription, Runnable {
             if (!exit) {
                 notifyListener(event.getContainerId());
             } else if (event.getProcessId().toStringUtf8().equals(event.getContainerId())) {
-                exitPoller.await(event.getContainerId());
-                notifyListener(event.getContainerId());
+                // On a thread of its own, so that one slow exit does not delay the events after it.
+                Thread.ofVirtual()
+                        .name("container-exit")
+                        .start(() -> {
+                            exitPoller.await(event.getContainerId());
+                            notifyListener(event.getContainerId());
+                        });
             }
         } catch (InvalidProtocolBufferException e) {
             LOG.debug("The event {} is unreadable", envelope.getTopic(), e);

@@ -10,13 +10,11 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
-import dev.kaptan.runtime.cri.stream.ExecStartErrors;
 import dev.kaptan.runtime.cri.stream.RemoteExitStatus;
 import dev.kaptan.runtime.cri.stream.StreamingServerClient;
 
 import io.grpc.Status;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
@@ -54,7 +52,7 @@ final class CriExecClient {
             if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 throw timedOut(command, timeout);
             }
-            return startFailureResult(e);
+            throw e;
         }
         if (response.getExitCode() == -1 && response.getStderr().equals(CRIO_TIMEOUT)) {
             throw timedOut(command, timeout);
@@ -79,16 +77,6 @@ final class CriExecClient {
         return timeout.toMillis() % 1000 == 0
                 ? timeout.toSeconds() + "s"
                 : timeout.toMillis() + "ms";
-    }
-
-    /** Converts a failure to start the program to a shell exit code, and rethrows other errors. */
-    private static ExecResult startFailureResult(ContainerRuntimeException e) {
-        String message = String.valueOf(e.getMessage());
-        Integer exitCode = e.kind() == Kind.EXEC ? ExecStartErrors.exitCode(message) : null;
-        if (exitCode == null) {
-            throw e;
-        }
-        return new ExecResult(exitCode, new byte[0], message.getBytes(StandardCharsets.UTF_8));
     }
 
     StreamSession open(String containerId, List<String> command, StreamOptions options) {

@@ -4,18 +4,22 @@ import dev.kaptan.cri.api.Cri.ContainerState;
 import dev.kaptan.cri.api.Cri.ContainerStatus;
 import dev.kaptan.cri.api.Cri.PodSandboxState;
 import dev.kaptan.cri.api.Cri.PodSandboxStatus;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
 import java.time.Duration;
 
 /**
  * Waits until the CRI reports a container as exited. containerd sends the exit event before its CRI
- * status is updated.
+ * status is updated, and for a short-lived container even before that status shows the start.
  */
 final class ExitStatusPoller {
 
-    private static final int MAX_POLLS = 100;
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Backoff POLLS =
+            Backoff.exponential(Duration.ofMillis(5), Duration.ofMillis(250));
+
+    /** About two minutes. The status follows once the engine has copied all of the output. */
+    private static final int MAX_POLLS = 500;
 
     private final CriContainerClient containers;
     private final CriSandboxClient sandboxes;
@@ -25,25 +29,25 @@ final class ExitStatusPoller {
         this.sandboxes = sandboxes;
     }
 
-    /** Returns once the engine's status shows the exit, or after one second. */
+    /** Returns once the engine's status shows the exit, or the engine fails. */
     void await(String id) {
         try {
-            for (int i = 0; i < MAX_POLLS && isRunning(id); i++) {
-                Thread.sleep(POLL_INTERVAL);
+            for (int i = 0; i < MAX_POLLS && !hasExited(id); i++) {
+                Thread.sleep(POLLS.after(i));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ContainerRuntimeException e) {
-            return; // the next relist will notice
+            return; // a relist follows the reconnect
         }
     }
 
-    private boolean isRunning(String id) {
+    private boolean hasExited(String id) {
         ContainerStatus container = IgnoreNotFound.orNull(() -> containers.status(id));
         if (container != null) {
-            return container.getState() == ContainerState.CONTAINER_RUNNING;
+            return container.getState() == ContainerState.CONTAINER_EXITED;
         }
         PodSandboxStatus sandbox = IgnoreNotFound.orNull(() -> sandboxes.status(id));
-        return sandbox != null && sandbox.getState() == PodSandboxState.SANDBOX_READY;
+        return sandbox == null || sandbox.getState() != PodSandboxState.SANDBOX_READY;
     }
 }

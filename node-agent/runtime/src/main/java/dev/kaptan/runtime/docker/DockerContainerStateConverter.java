@@ -55,14 +55,14 @@ final class DockerContainerStateConverter {
 
     /**
      * Returns the state of a container that failed to start. Uses its creation time, because the
-     * engine records no start or exit.
+     * engine records no start or exit, and containerd's exit code.
      */
     private static ContainerState startFailed(InspectContainerResponse container) {
         var state = container.getState();
         Instant created = created(container);
-        int code = exitCode(state) == 0 ? START_FAILED : exitCode(state); // Podman records none
+
         return new ContainerState.Exited(
-                created, created, code, ExitCause.START_FAILED, error(state));
+                created, created, START_FAILED, ExitCause.START_FAILED, error(state));
     }
 
     private static int exitCode(InspectContainerResponse.ContainerState state) {

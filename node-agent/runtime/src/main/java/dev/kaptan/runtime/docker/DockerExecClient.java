@@ -19,11 +19,14 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /** Runs commands in running containers. */
 final class DockerExecClient {
 
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
+    private static final int CANNOT_EXECUTE = 126;
+    private static final Pattern START_ERROR = Pattern.compile(".*OCI (runtime|permission denied)");
     private static final Duration MAX_POLL_DELAY = Duration.ofMillis(500);
 
     private final DockerEngineClient engine;
@@ -57,7 +60,8 @@ final class DockerExecClient {
             } finally {
                 alarm.cancel(false);
             }
-            return new ExecResult(exitCode(exec), stdout.toByteArray(), stderr.toByteArray());
+            return requireStarted(
+                    new ExecResult(exitCode(exec), stdout.toByteArray(), stderr.toByteArray()));
         } catch (IOException e) {
             throw late.get() ? timedOut(exec, command, timeout) : connectionLost(e);
         } catch (InterruptedException e) {
@@ -65,6 +69,14 @@ final class DockerExecClient {
             throw ContainerRuntimeException.of(
                     Kind.EXEC, "interrupted while waiting for a command", e);
         }
+    }
+
+    /** Docker and Podman report a command that they could not start as its output and exit code. */
+    private static ExecResult requireStarted(ExecResult result) {
+        if (result.exitCode() >= CANNOT_EXECUTE && START_ERROR.matcher(result.text()).lookingAt()) {
+            throw ContainerRuntimeException.of(Kind.EXEC, result.text().strip());
+        }
+        return result;
     }
 
     private static void append(ByteArrayOutputStream output, byte[] bytes) {

@@ -49,7 +49,7 @@ public record SimulatedBehavior(
     }
 
     public static SimulatedBehavior failsToStart(String message) {
-        return new SimulatedBehavior(null, 127, ExitCause.START_FAILED, List.of(), true, message);
+        return new SimulatedBehavior(null, 128, ExitCause.START_FAILED, List.of(), true, message);
     }
 
     public SimulatedBehavior writing(String... lines) {

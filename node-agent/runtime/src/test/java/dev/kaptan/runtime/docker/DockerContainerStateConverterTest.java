@@ -38,7 +38,7 @@ class DockerContainerStateConverterTest {
                         new Exited(
                                 Instant.EPOCH,
                                 Instant.EPOCH,
-                                127,
+                                128,
                                 ExitCause.START_FAILED,
                                 "no such program"));
     }

@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 
 /** Classifies the runc and crun error messages for commands that could not be started. */
-public final class ExecStartErrors {
+final class ExecStartErrors {
     private ExecStartErrors() {}
 
     /**
      * Maps an error message to a shell exit code: 127 (not found), 126 (permission denied), or null
      * for other errors.
      */
-    public static @Nullable Integer exitCode(String message) {
+    static @Nullable Integer exitCode(String message) {
         String text = message.toLowerCase(Locale.ROOT);
         if (text.contains("no such file or directory") || text.contains("executable file")) {
             return 127;
