@@ -4,6 +4,7 @@ import dev.kaptan.agent.admission.PodAdmitResult.Admitted;
 import dev.kaptan.agent.admission.PodAdmitResult.Deferred;
 import dev.kaptan.agent.admission.PodAdmitResult.Rejected;
 import dev.kaptan.agent.admission.PredicateFailure.InsufficientResource;
+import dev.kaptan.agent.node.NodeObjectFactory;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.resize.AllocationManager;
@@ -62,6 +63,11 @@ public final class PredicateAdmitHandler {
             return node == null || node.getStatus() == null
                     ? ComputeResourceAmounts.NONE
                     : ResourceLists.resources(node.getStatus().getAllocatable());
+        }
+
+        /** Returns the minor version of Kubernetes that the cached Node reports, such as 34. */
+        default int minor() {
+            return NodeObjectFactory.minorOf(cached());
         }
     }
 

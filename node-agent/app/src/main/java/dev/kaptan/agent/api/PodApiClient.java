@@ -14,8 +14,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Updates Pod statuses and deletes terminated Pods. */
@@ -59,19 +59,22 @@ public final class PodApiClient implements PodApiWriter {
     }
 
     /**
-     * Keeps the conditions and claim names that other writers added since the status was computed.
+     * Keeps the conditions and claim names that other writers set since the status was computed.
      */
     private static PodStatus withExternalFields(Pod base, PodStatus status) {
-        var own = new HashMap<String, PodCondition>();
-        status.getConditions().forEach(condition -> own.put(condition.getType(), condition));
-        var conditions = new ArrayList<>(status.getConditions());
+        var conditions = new LinkedHashMap<String, PodCondition>();
+        status.getConditions().forEach(condition -> conditions.put(condition.getType(), condition));
         if (base.getStatus() != null) {
             base.getStatus().getConditions().stream()
-                    .filter(condition -> !own.containsKey(condition.getType()))
                     .filter(condition -> !PodStatusGenerator.ownsCondition(condition.getType()))
-                    .forEach(conditions::add);
+                    .forEach(condition ->
+                            conditions.merge(
+                                    condition.getType(),
+                                    condition,
+                                    (own, stored) ->
+                                            PodStatusGenerator.isEviction(own) ? own : stored));
         }
-        var whole = new PodStatusBuilder(status).withConditions(conditions);
+        var whole = new PodStatusBuilder(status).withConditions(List.copyOf(conditions.values()));
         PodStatusGenerator.keepClaims(whole, base.getStatus());
         return whole.build();
     }

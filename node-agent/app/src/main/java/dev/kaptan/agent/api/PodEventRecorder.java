@@ -1,5 +1,6 @@
 package dev.kaptan.agent.api;
 
+import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.ObjectReferences;
@@ -38,15 +39,8 @@ public final class PodEventRecorder implements PodEventSink {
             Pod pod, @Nullable String container, EventType type, String reason, String message) {
         var reference = ObjectReferences.to(pod);
         if (container != null) {
-            reference.setFieldPath(fieldPath(pod, container));
+            reference.setFieldPath(PodContainer.fieldPath(pod, container));
         }
         recorder.record(reference, type, reason, message);
-    }
-
-    private static String fieldPath(Pod pod, String container) {
-        boolean init =
-                pod.getSpec().getInitContainers().stream()
-                        .anyMatch(c -> c.getName().equals(container));
-        return "spec.%s{%s}".formatted(init ? "initContainers" : "containers", container);
     }
 }

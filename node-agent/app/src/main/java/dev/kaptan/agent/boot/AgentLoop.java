@@ -28,8 +28,6 @@ final class AgentLoop {
     /** The delay before relisting containers, so that a burst of changes causes only one relist. */
     private static final Duration DEBOUNCE = Duration.ofMillis(30);
 
-    private static final Duration RELIST = Duration.ofMinutes(1);
-
     /** It starts low, because the embedded engine starts at the same time as the agent. */
     private static final Backoff RETRY = Backoff.exponential(DEBOUNCE, Duration.ofSeconds(2));
 
@@ -96,11 +94,16 @@ final class AgentLoop {
             containers.cache().onChange(workers::wake);
             others.forEach(threads::execute);
             resyncAll();
+            var frequency = context.properties().syncFrequency();
+            long timeout = frequency.isZero() ? Long.MAX_VALUE : frequency.toMillis();
             while (running) {
-                boolean hinted = changed.tryAcquire(RELIST.toMillis(), TimeUnit.MILLISECONDS);
+                boolean hinted = changed.tryAcquire(timeout, TimeUnit.MILLISECONDS);
                 Thread.sleep(DEBOUNCE);
                 changed.drainPermits();
-                containers.relist();
+                // No second event reports the change that a failed relist has missed.
+                for (failures = 0; running && !containers.relist(); failures++) {
+                    Thread.sleep(RETRY.after(failures));
+                }
                 if (!hinted) {
                     resyncAll();
                 }

@@ -135,7 +135,8 @@ final class PodHostParts {
                             images,
                             imageVolumes,
                             plugins.devices,
-                            plugins.devicePlugins);
+                            plugins.devicePlugins,
+                            configWatcher);
         }
     }
 

@@ -54,7 +54,7 @@ record PodWorkersFactory(
                         base.node::allocatable);
         var resizes =
                 new PodResizer(allocations, cgroups, base.runtime, base.events, HostMemory.bytes());
-        var handlers = new ProbeOrHookRunner(base.runtime);
+        var handlers = new ProbeOrHookRunner(base.runtime, base.timers, base.node::minor);
         var hooks =
                 new LifecycleHookRunner(
                         properties.simulated() ? base.simulator : handlers, base.events);
@@ -62,7 +62,8 @@ record PodWorkersFactory(
         Prober prober =
                 properties.simulated()
                         ? base.simulator
-                        : new ProbeManager(handlers, probeResults, base.threads, context.clock());
+                        : new ProbeManager(
+                                handlers, probeResults, base.threads, base.timers, context.clock());
         var capacity = eviction.pending.state(eviction.pressure::rejectionMessage);
         var workers =
                 new PodWorkers(
@@ -79,16 +80,26 @@ record PodWorkersFactory(
                                 capacity,
                                 PodWorkerMetrics.of(context.tracer(), context.meters()),
                                 PodWorkerMetrics.startTimer(context.meters())::record,
+                                properties.syncFrequency(),
                                 properties.addresses(),
                                 context.clock()),
                         base.threads);
         probeResults.setWorkers(workers);
-        host.configWatcher.onChange(workers::wake);
+        host.configWatcher.onChange(workers::retryConfigErrors);
         return workers;
     }
 
     private PodActionExecutor actions(LifecycleHookRunner hooks, PodResizer resizes) {
         var properties = context.properties();
+        var kills =
+                new ContainerKiller(
+                        base.pods,
+                        base.runtime,
+                        hooks,
+                        base.events,
+                        base.threads,
+                        base.timers,
+                        context.clock());
         var starts =
                 new ContainerStarter(
                         base.runtime,
@@ -103,11 +114,11 @@ record PodWorkersFactory(
                                         properties.dataDir().resolve("seccomp"),
                                         properties.seccompDefault())),
                         hooks,
+                        kills,
                         base.events,
+                        base.node::minor,
                         properties.addresses());
-        var kills =
-                new ContainerKiller(
-                        base.pods, base.runtime, hooks, base.events, base.threads, context.clock());
+
         return new PodActionExecutor(
                 base.runtime,
                 view,

@@ -16,6 +16,7 @@ import dev.kaptan.agent.simulated.SimulatedPodRewriter;
 import dev.kaptan.agent.staticpod.StaticPodSource;
 import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.client.trace.PodTracer;
+import dev.kaptan.client.workqueue.DelayScheduler;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.service.Cleanups;
 
@@ -32,6 +33,7 @@ final class RuntimeParts {
 
     final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("agent-", 0).factory());
+    final DelayScheduler timers;
     final StaticPodSource statics;
     final NodePodSource pods;
     final StaticPodAwareApiClient api;
@@ -47,6 +49,9 @@ final class RuntimeParts {
      */
     RuntimeParts(AgentContext context, Predicate<String> isInRuntime, Cleanups cleanups) {
         cleanups.add(threads::shutdownNow);
+        var timerThread = DelayScheduler.timerThread("agent-timers");
+        cleanups.add(timerThread::shutdownNow);
+        timers = DelayScheduler.over(timerThread);
         var properties = context.properties();
         var client = context.client();
         var directory = properties.staticPodPath();

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Resolves the environment of a container: Services, then {@code envFrom}, then {@code env}; later
@@ -175,5 +176,28 @@ public final class EnvironmentResolver {
 
     private static String decode(String base64) {
         return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Reads each ConfigMap and Secret that the Pod's variables refer to, for a source that watches
+     * what is read.
+     */
+    public static void readReferences(Pod pod, ConfigMapAndSecretSource source) {
+        var namespace = pod.getMetadata().getNamespace();
+        for (var container : PodContainer.all(pod)) {
+            for (var from : container.spec().getEnvFrom()) {
+                Optional.ofNullable(from.getConfigMapRef())
+                        .ifPresent(ref -> source.configMap(namespace, ref.getName()));
+                Optional.ofNullable(from.getSecretRef())
+                        .ifPresent(ref -> source.secret(namespace, ref.getName()));
+            }
+            for (var variable : container.spec().getEnv()) {
+                var from = Optional.ofNullable(variable.getValueFrom());
+                from.map(EnvVarSource::getConfigMapKeyRef)
+                        .ifPresent(ref -> source.configMap(namespace, ref.getName()));
+                from.map(EnvVarSource::getSecretKeyRef)
+                        .ifPresent(ref -> source.secret(namespace, ref.getName()));
+            }
+        }
     }
 }

@@ -39,12 +39,13 @@ final class GrpcProber {
 
     private GrpcProber() {}
 
-    static ProbeOrHookResult run(GRPCAction action, String host, Duration timeout) {
+    static ProbeOrHookResult run(
+            GRPCAction action, String host, String userAgent, Duration timeout) {
         var address = new InetSocketAddress(host, action.getPort());
         var channel =
                 NettyChannelBuilder.forAddress(address)
                         .usePlaintext()
-                        .userAgent("kube-probe/1.37")
+                        .userAgent(userAgent)
                         .proxyDetector(server -> null)
                         .build();
         try {

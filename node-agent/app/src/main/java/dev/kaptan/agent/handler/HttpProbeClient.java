@@ -1,19 +1,28 @@
 package dev.kaptan.agent.handler;
 
+import dev.kaptan.helpers.net.IpAddress;
+
 import org.jspecify.annotations.Nullable;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -22,6 +31,8 @@ import javax.net.ssl.X509TrustManager;
  * connections and forbid the {@code Host} header, which probes may set.
  */
 final class HttpProbeClient {
+
+    static final String NOT_HTTPS = "http: server gave HTTP response to HTTPS client";
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3}).*");
     private static final Pattern TOKEN = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
@@ -42,18 +53,32 @@ final class HttpProbeClient {
      *
      * @param deadline the deadline for the response, as a {@link System#nanoTime()} value
      */
-    static Response get(HttpUrl url, Map<String, String> headers, long deadline)
+    static Response get(HttpUrl url, Map<String, List<String>> headers, long deadline)
             throws IOException {
         var request = request(url, headers).getBytes(StandardCharsets.UTF_8);
-        try (var plain = new Socket()) {
+        try (var plain = url.https() ? new PeekingSocket() : new Socket()) {
             plain.connect(new InetSocketAddress(url.host(), url.port()), remainingMillis(deadline));
             plain.setSoTimeout(remainingMillis(deadline));
             try (var socket = url.https() ? startTls(plain, url) : plain) {
                 socket.getOutputStream().write(request);
                 socket.getOutputStream().flush();
                 return readResponse(new HttpHeaderReader(socket, deadline));
+            } catch (SSLException e) {
+                throw plain instanceof PeekingSocket peeked && peeked.receivedHttp()
+                        ? new IOException(NOT_HTTPS, e)
+                        : e;
             }
         }
+    }
+
+    /** Describes a failed connection attempt in Go's words. */
+    static String dialError(String host, int port, IOException failure) {
+        var cause =
+                failure instanceof SocketTimeoutException
+                        ? "i/o timeout"
+                        : "connect: "
+                                + String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
+        return "dial tcp %s: %s".formatted(IpAddress.withPort(host, port), cause);
     }
 
     static int remainingMillis(long deadline) throws SocketTimeoutException {
@@ -64,14 +89,17 @@ final class HttpProbeClient {
         return Math.toIntExact(Math.min(Integer.MAX_VALUE, millis));
     }
 
-    private static String request(HttpUrl url, Map<String, String> headers) throws IOException {
+    private static String request(HttpUrl url, Map<String, List<String>> headers)
+            throws IOException {
         var text = new StringBuilder("GET ").append(url.path()).append(" HTTP/1.1\r\n");
         if (!headers.containsKey("Host")) {
             text.append("Host: ").append(url.hostAndPort()).append("\r\n");
         }
         for (var header : headers.entrySet()) {
-            validateHeader(header.getKey(), header.getValue());
-            text.append(header.getKey()).append(": ").append(header.getValue()).append("\r\n");
+            for (var value : header.getValue()) {
+                validateHeader(header.getKey(), value);
+                text.append(header.getKey()).append(": ").append(value).append("\r\n");
+            }
         }
         return text.append("\r\n").toString();
     }
@@ -131,6 +159,29 @@ final class HttpProbeClient {
             return context.getSocketFactory().createSocket(plain, url.host(), url.port(), true);
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
+        }
+    }
+
+    /** Keeps the first bytes that it receives, to recognize a server that responds without TLS. */
+    private static final class PeekingSocket extends Socket {
+        private static final byte[] HTTP = "HTTP/".getBytes(StandardCharsets.US_ASCII);
+
+        private final ByteBuffer first = ByteBuffer.allocate(HTTP.length);
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    int count = super.read(bytes, offset, length);
+                    first.put(bytes, offset, Math.clamp(count, 0, first.remaining()));
+                    return count;
+                }
+            };
+        }
+
+        boolean receivedHttp() {
+            return Arrays.equals(first.array(), HTTP);
         }
     }
 

@@ -6,40 +6,84 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
-/** Runs an HTTP GET probe with the same request and result messages as upstream's prober. */
+/** Runs an HTTP GET probe or hook with the same request and result messages as upstream. */
 final class HttpProber {
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
     private static final int MAX_REDIRECTS = 10;
+    private static final Pattern WORD_START = Pattern.compile("(?<=^|-)[a-z]");
 
     private HttpProber() {}
 
-    static ProbeOrHookResult run(HTTPGetAction get, ProbeOrHookTarget target, Duration timeout) {
-        var host = target.host(get.getHost());
+    /** Succeeds on a status from 200 to 399. */
+    static ProbeOrHookResult probe(
+            HTTPGetAction get, ProbeOrHookTarget target, String userAgent, Duration timeout) {
+        var headers = headers(get, userAgent);
+        headers.putIfAbsent("Connection", List.of("close"));
+        return send(url(get, target), headers, timeout, HttpProber::toResult);
+    }
+
+    /** Succeeds on any response, and falls back to HTTP if the server does not speak HTTPS. */
+    static ProbeOrHookResult hook(
+            HTTPGetAction get, ProbeOrHookTarget target, String userAgent, Duration timeout) {
+        var url = url(get, target);
+        var headers = headers(get, userAgent);
+        headers.putIfAbsent("Accept-Encoding", List.of("gzip"));
+        var result = send(url, headers, timeout, response -> ProbeOrHookResult.success(""));
+        if (!result.message().endsWith(HttpProbeClient.NOT_HTTPS)) {
+            return result;
+        }
+        headers.remove("Authorization");
+        var warning =
+                ProbeOrHookResult.successWithWarning(
+                        "request to HTTPS lifecycle hook %s got HTTP response, retry with HTTP succeeded"
+                                .formatted(url.hostAndPort()));
+        var retried =
+                send(
+                        new HttpUrl(false, url.host(), url.port(), url.path()),
+                        headers,
+                        timeout,
+                        response -> warning);
+        return retried.success() ? retried : result;
+    }
+
+    private static HttpUrl url(HTTPGetAction get, ProbeOrHookTarget target) {
         var path = isEmpty(get.getPath()) ? "/" : get.getPath();
-        var url =
-                new HttpUrl(
-                        "HTTPS".equals(get.getScheme()),
-                        host,
-                        target.port(get.getPort()),
-                        path.startsWith("/") ? path : "/" + path);
+        return new HttpUrl(
+                "HTTPS".equals(get.getScheme()),
+                target.host(get.getHost()),
+                target.port(get.getPort()),
+                path.startsWith("/") ? path : "/" + path);
+    }
+
+    private static ProbeOrHookResult send(
+            HttpUrl url,
+            Map<String, List<String>> headers,
+            Duration timeout,
+            Function<HttpProbeClient.Response, ProbeOrHookResult> judge) {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            return toResult(followRedirects(url, headers(get), deadline), url);
+            return judge.apply(followRedirects(url, headers, deadline));
         } catch (SocketTimeoutException e) {
             return failure(
                     url,
                     "context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
-        } catch (ConnectException e) {
-            return failure(
-                    url, "dial tcp %s: connect: connection refused".formatted(url.hostAndPort()));
+        } catch (ConnectException | NoRouteToHostException e) {
+            return failure(url, HttpProbeClient.dialError(url.host(), url.port(), e));
         } catch (IOException | IllegalArgumentException e) {
             return failure(url, String.valueOf(e.getMessage()));
         }
@@ -53,7 +97,7 @@ final class HttpProber {
      * Follows redirects on the same host; a redirect to another host counts as the final response.
      */
     private static HttpProbeClient.Response followRedirects(
-            HttpUrl first, Map<String, String> headers, long deadline) throws IOException {
+            HttpUrl first, Map<String, List<String>> headers, long deadline) throws IOException {
         var url = first;
         for (int followed = 0; ; followed++) {
             var response = HttpProbeClient.get(url, headers, deadline);
@@ -75,33 +119,38 @@ final class HttpProber {
         }
     }
 
-    /** Returns the probe's headers merged with the default headers. Names are case-insensitive. */
-    private static Map<String, String> headers(HTTPGetAction get) {
-        var headers = new LinkedHashMap<String, String>();
+    /**
+     * Returns the handler's headers and the default ones. An empty value removes a default header,
+     * and is sent as it is for any other.
+     */
+    private static Map<String, List<String>> headers(HTTPGetAction get, String userAgent) {
+        var headers = new LinkedHashMap<String, List<String>>();
         for (var header : get.getHttpHeaders()) {
-            var value = header.getValue() == null ? "" : header.getValue();
-            headers.merge(canonical(header.getName()), value, (a, b) -> a + ", " + b);
+            headers.computeIfAbsent(canonical(header.getName()), name -> new ArrayList<>())
+                    .add(Objects.requireNonNullElse(header.getValue(), ""));
         }
-        headers.putIfAbsent("User-Agent", "kube-probe/1.37");
-        headers.putIfAbsent("Accept", "*/*");
-        headers.put("Connection", "close");
+        headers.putIfAbsent("User-Agent", List.of(userAgent));
+        headers.putIfAbsent("Accept", List.of("*/*"));
+        headers.computeIfPresent(
+                "Accept", (name, values) -> values.getFirst().isEmpty() ? null : values);
+        for (var single : List.of("Host", "User-Agent")) {
+            headers.computeIfPresent(
+                    single,
+                    (name, values) -> values.getFirst().isEmpty() ? null : values.subList(0, 1));
+        }
         return headers;
     }
 
+    /** Capitalizes each word of a header name, as Go does. */
     private static String canonical(String name) {
-        for (var known : new String[] {"Host", "User-Agent", "Accept", "Connection"}) {
-            if (known.equalsIgnoreCase(name)) {
-                return known;
-            }
-        }
-        return name;
+        return WORD_START
+                .matcher(name.toLowerCase(Locale.ROOT))
+                .replaceAll(first -> first.group().toUpperCase(Locale.ROOT));
     }
 
-    private static ProbeOrHookResult toResult(HttpProbeClient.Response response, HttpUrl url) {
+    private static ProbeOrHookResult toResult(HttpProbeClient.Response response) {
         return switch (response.code() / 100) {
-            case 2 ->
-                    ProbeOrHookResult.success(
-                            "HTTP probe of %s: %d".formatted(url, response.code()));
+            case 2 -> ProbeOrHookResult.success("");
             case 3 ->
                     ProbeOrHookResult.successWithWarning(
                             "Probe terminated redirects, Response body: " + response.body());

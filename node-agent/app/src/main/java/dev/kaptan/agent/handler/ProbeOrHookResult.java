@@ -1,14 +1,19 @@
 package dev.kaptan.agent.handler;
 
-/**
- * The result of a probe or lifecycle handler.
- *
- * @param warning whether the message of a success must be reported
- */
-public record ProbeOrHookResult(boolean success, boolean warning, String message) {
+/** The result of a probe or lifecycle handler. */
+public record ProbeOrHookResult(Outcome outcome, String message) {
 
     /** Upstream's limit on the probe output in an event. */
     static final int MAX_MESSAGE_LENGTH = 10 * 1024;
+
+    public enum Outcome {
+        SUCCESS,
+        /** A success whose message must be reported. */
+        WARNING,
+        FAILURE,
+        /** The handler could not be run, which says nothing about the container. */
+        ERROR
+    }
 
     public ProbeOrHookResult {
         message =
@@ -17,19 +22,23 @@ public record ProbeOrHookResult(boolean success, boolean warning, String message
                         : message.substring(0, MAX_MESSAGE_LENGTH);
     }
 
-    public ProbeOrHookResult(boolean success, String message) {
-        this(success, false, message);
+    public boolean success() {
+        return outcome == Outcome.SUCCESS || outcome == Outcome.WARNING;
     }
 
     static ProbeOrHookResult successWithWarning(String message) {
-        return new ProbeOrHookResult(true, true, message);
+        return new ProbeOrHookResult(Outcome.WARNING, message);
     }
 
-    static ProbeOrHookResult success(String message) {
-        return new ProbeOrHookResult(true, message);
+    public static ProbeOrHookResult success(String message) {
+        return new ProbeOrHookResult(Outcome.SUCCESS, message);
     }
 
     static ProbeOrHookResult failure(String message) {
-        return new ProbeOrHookResult(false, message);
+        return new ProbeOrHookResult(Outcome.FAILURE, message);
+    }
+
+    static ProbeOrHookResult error(RuntimeException cause) {
+        return new ProbeOrHookResult(Outcome.ERROR, String.valueOf(cause.getMessage()));
     }
 }

@@ -50,7 +50,8 @@ public record ProbeOrHookTarget(
         try {
             return Integer.parseInt(name);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("couldn't find port: \"" + name + "\"", e);
+            throw new IllegalArgumentException(
+                    "strconv.Atoi: parsing \"" + name + "\": invalid syntax", e);
         }
     }
 }

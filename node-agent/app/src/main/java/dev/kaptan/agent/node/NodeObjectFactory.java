@@ -19,6 +19,8 @@ import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.NodeSystemInfoBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,11 +29,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 
 /** Builds this node's Node object. Has no side effects. */
-final class NodeObjectFactory {
+public final class NodeObjectFactory {
     /** The latest release whose kubelet the agent implements. */
     private static final int LATEST_MINOR = 37;
+
+    private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})");
 
     /** The release that enabled NodeDeclaredFeatures by default. */
     private static final int FIRST_WITH_DECLARED_FEATURES = 36;
@@ -55,6 +60,13 @@ final class NodeObjectFactory {
     NodeObjectFactory(NodeSettings settings, IntSupplier serverMinor) {
         this.serverMinor = serverMinor;
         this.settings = settings;
+    }
+
+    /** Returns the minor version in a Node's {@code kubeletVersion}; the latest if it has none. */
+    public static int minorOf(@Nullable Node node) {
+        var info = node == null || node.getStatus() == null ? null : node.getStatus().getNodeInfo();
+        var version = MINOR.matcher(info == null ? "" : String.valueOf(info.getKubeletVersion()));
+        return version.lookingAt() ? Integer.parseInt(version.group(1)) : LATEST_MINOR;
     }
 
     Node initialNode(ObservedNode observed, Instant now) {

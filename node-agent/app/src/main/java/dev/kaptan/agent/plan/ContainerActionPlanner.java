@@ -2,7 +2,6 @@ package dev.kaptan.agent.plan;
 
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.ResizableResources;
-import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,9 @@ final class ContainerActionPlanner {
     private final List<PodAction> steps = new ArrayList<>();
     private final List<PodAction.ResizeContainer> resizes = new ArrayList<>();
     private final List<PodPlan.BackedOffContainer> backedOff = new ArrayList<>();
-    private int kept;
+
+    /** The number of containers that run, or will after a start or a backoff. */
+    private int alive;
 
     /**
      * @param sandbox the ID of the Pod's sandbox; null if it has not been created yet
@@ -42,9 +43,9 @@ final class ContainerActionPlanner {
         if (!init.initialized()) {
             return true;
         }
-        int before = kept + backedOff.size() + steps.size();
+        int before = alive;
         PodContainer.mainContainers(view.pod()).forEach(this::add);
-        return kept + backedOff.size() + steps.size() > before;
+        return alive > before;
     }
 
     /** Plans the ephemeral containers. They start only once and do not keep the Pod running. */
@@ -58,13 +59,16 @@ final class ContainerActionPlanner {
     }
 
     private void add(PodContainer desired) {
-        switch (ContainerDecision.of(desired, view, sandbox)) {
-            case ContainerDecision.NoAction(boolean running) -> kept += running ? 1 : 0;
+        var decision = ContainerDecision.of(desired, view, sandbox);
+        alive += decision.keepsPodAlive() ? 1 : 0;
+        switch (decision) {
+            case ContainerDecision.NoAction none -> {}
             case ContainerDecision.NeedsStart start -> start(desired, start);
             case ContainerDecision.InBackoff(var backOff, var until) ->
                     backedOff.add(new PodPlan.BackedOffContainer(desired.name(), backOff, until));
             case ContainerDecision.NeedsKill end -> kill(desired, end);
-            case ContainerDecision.NeedsResize(var container) -> resize(container);
+            case ContainerDecision.NeedsResize(var container) ->
+                    resizes.add(new PodAction.ResizeContainer(container));
         }
     }
 
@@ -75,11 +79,10 @@ final class ContainerActionPlanner {
         steps.add(new PodAction.StartContainer(desired.name(), start.attempt(), view.round()));
     }
 
-    private void resize(Container container) {
-        kept++;
-        resizes.add(new PodAction.ResizeContainer(container));
-    }
-
+    /**
+     * As upstream, the restart after a kill backs off from the exit before it. So a container that
+     * its probe kills sooner than its backoff ends goes into CrashLoopBackOff.
+     */
     private void kill(PodContainer desired, ContainerDecision.NeedsKill end) {
         steps.add(
                 new PodAction.KillContainers(
@@ -87,9 +90,17 @@ final class ContainerActionPlanner {
                                 new PodAction.KillTarget(
                                         end.container(), end.grace(), end.message()))));
         if (end.restart()) {
+            var lastExit = view.observed().lastExit(desired.name());
+            var backoff =
+                    lastExit == null
+                            ? null
+                            : ContainerDecision.backOff(desired.name(), lastExit, view);
             steps.add(
                     new PodAction.StartContainer(
-                            desired.name(), end.container().attempt() + 1, view.round()));
+                            desired.name(),
+                            end.container().attempt() + 1,
+                            view.round(),
+                            backoff == null ? Instant.MIN : backoff.until()));
         }
     }
 

@@ -41,6 +41,17 @@ sealed interface ContainerDecision {
     /** The container is running and must be resized in place. */
     record NeedsResize(Container container) implements ContainerDecision {}
 
+    /** Returns whether the container runs after this decision is carried out, now or later. */
+    default boolean keepsPodAlive() {
+        return switch (this) {
+            case NoAction none -> none.running();
+            case NeedsKill kill -> kill.restart();
+            case NeedsStart start -> true;
+            case InBackoff backoff -> true;
+            case NeedsResize resize -> true;
+        };
+    }
+
     /**
      * Decides what to do with a container.
      *
@@ -105,6 +116,13 @@ sealed interface ContainerDecision {
     private static ContainerDecision afterExit(
             PodContainer spec, Container latest, Exited exited, PodSnapshot view) {
         var inBackoff = backOff(spec.name(), exited, view);
+        var failure = view.failures().get(spec.name());
+        if (failure != null && failure.leftExitedContainer()) {
+            return inBackoff == null
+                    ? new NeedsStart(latest.attempt() + 1, null)
+                    : new InBackoff(
+                            inBackoff.backOff(), failure.nextChange(view.now(), inBackoff.until()));
+        }
         return inBackoff == null
                 ? startUnlessBackedOff(spec, latest.attempt() + 1, null, view)
                 : inBackoff;
@@ -124,27 +142,31 @@ sealed interface ContainerDecision {
             PodContainer spec, int attempt, @Nullable Container leftover, PodSnapshot view) {
         var failure = view.failures().get(spec.name());
         return failure != null && view.now().isBefore(failure.retryAt())
-                ? new InBackoff(failure.backOff(), failure.nextChange(view.now()))
+                ? new InBackoff(
+                        failure.backOff(), failure.nextChange(view.now(), failure.retryAt()))
                 : new NeedsStart(attempt, leftover);
     }
 
     private static ContainerDecision forRunning(
             PodContainer spec, Container running, PodSnapshot view) {
+        if (spec.role() == PodContainer.ContainerRole.INIT) {
+            return new NoAction(true); // as upstream, it runs to its end even if its image changes
+        }
         var grace = PodAccessors.gracePeriod(view.pod());
         if (!spec.hash().equals(running.labels().get(ContainerLabels.HASH))) {
-            return kill(running, grace, "Container %s definition changed", true);
+            return kill(spec, running, grace, "definition changed", true);
         }
         var probeResults = view.health(running);
         boolean restart = spec.restartPolicy() != PodContainer.RestartPolicy.NEVER;
         if (spec.spec().getLivenessProbe() != null
                 && probeResults.liveness() == ProbeResults.ProbeResult.FAILURE) {
             var probeGrace = grace(spec.spec().getLivenessProbe(), grace);
-            return kill(running, probeGrace, "Container %s failed liveness probe", restart);
+            return kill(spec, running, probeGrace, "failed liveness probe", restart);
         }
         if (spec.spec().getStartupProbe() != null
                 && probeResults.startup() == ProbeResults.ProbeResult.FAILURE) {
             var probeGrace = grace(spec.spec().getStartupProbe(), grace);
-            return kill(running, probeGrace, "Container %s failed startup probe", restart);
+            return kill(spec, running, probeGrace, "failed startup probe", restart);
         }
         return resized(spec, running, view);
     }
@@ -173,8 +195,13 @@ sealed interface ContainerDecision {
                 .anyMatch(policy -> now.differs(then, policy.getResourceName()));
     }
 
-    private static NeedsKill kill(Container running, Duration grace, String why, boolean restart) {
-        var message = why.formatted(running.name()) + (restart ? ", will be restarted" : "");
+    private static NeedsKill kill(
+            PodContainer spec, Container running, Duration grace, String why, boolean restart) {
+        var message =
+                spec.role() == PodContainer.ContainerRole.SIDECAR
+                        ? "Init container %s %s".formatted(spec.name(), why)
+                        : "Container %s %s%s"
+                                .formatted(spec.name(), why, restart ? ", will be restarted" : "");
         return new NeedsKill(running, message, grace, restart);
     }
 

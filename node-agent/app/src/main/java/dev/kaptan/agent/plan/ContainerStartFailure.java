@@ -12,13 +12,22 @@ import java.time.Instant;
 public record ContainerStartFailure(
         String reason, String message, String image, RestartBackoff backOff) {
 
-    /** How long the status shows {@code ErrImagePull} before it shows {@code ImagePullBackOff}. */
+    /** How long the status shows an error before it shows the backoff that follows. */
     private static final Duration ERROR_DISPLAY_TIME = Duration.ofSeconds(5);
 
     public static final String IMAGE_PULL = "ErrImagePull";
+    public static final String RUN = "RunContainerError";
+    public static final String POST_START = "PostStartHookError";
 
     public boolean isPull() {
         return reason.equals(IMAGE_PULL);
+    }
+
+    /**
+     * Returns whether the failure counts as a crash, so that the crash backoff delays the retry.
+     */
+    public boolean leftExitedContainer() {
+        return reason.equals(RUN) || reason.equals(POST_START);
     }
 
     public Instant retryAt() {
@@ -26,17 +35,17 @@ public record ContainerStartFailure(
     }
 
     /**
-     * Returns whether the status now shows {@code ImagePullBackOff} instead of {@code
-     * ErrImagePull}.
+     * Returns whether the status now shows {@code ImagePullBackOff} or {@code CrashLoopBackOff}
+     * instead of the error.
      */
     public boolean showsBackOff(Instant now) {
-        return isPull() && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
+        return (isPull() || leftExitedContainer())
+                && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
     }
 
-    /** Returns the time of the next status change: the switch to ImagePullBackOff, or the retry. */
-    public Instant nextChange(Instant now) {
-        return isPull() && !showsBackOff(now)
-                ? backOff.since().plus(ERROR_DISPLAY_TIME)
-                : retryAt();
+    /** Returns the time of the next status change: the switch to the backoff, or the retry. */
+    Instant nextChange(Instant now, Instant retry) {
+        var displayEnd = backOff.since().plus(ERROR_DISPLAY_TIME);
+        return now.isBefore(displayEnd) && displayEnd.isBefore(retry) ? displayEnd : retry;
     }
 }

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The init containers and sidecars that should run now. They run in order, each after its
- * predecessor has succeeded or, for a sidecar, started. Once a main container has been created,
- * initialization is complete and only sidecars are kept running.
+ * predecessor has succeeded or, for a sidecar, started. Initialization never goes back: an earlier
+ * sidecar is restarted, but nothing waits for it.
  */
 record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolean failed) {
 
@@ -24,26 +25,42 @@ record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolea
      */
     static InitContainerPlan of(PodSnapshot view, @Nullable String sandbox) {
         var inits = PodContainer.initContainers(view.pod());
-        var initializedOnce =
+        var mains =
                 PodContainer.mainContainers(view.pod()).stream()
-                        .anyMatch(main -> view.latest(main.name(), sandbox) != null);
-        return initializedOnce
-                ? new InitContainerPlan(
-                        inits.stream().filter(InitContainerPlan::isSidecar).toList(), true, false)
-                : inOrder(view, inits, sandbox);
+                        .map(main -> view.latest(main.name(), sandbox))
+                        .filter(Objects::nonNull)
+                        .toList();
+        if (mains.isEmpty()) {
+            return inOrder(view, inits, sandbox);
+        }
+        // As upstream, if no main container runs, their restart waits for a last sidecar.
+        boolean waits =
+                !inits.isEmpty()
+                        && isSidecar(inits.getLast())
+                        && !started(
+                                inits.getLast(), view.latest(inits.getLast().name(), sandbox), view)
+                        && mains.stream().noneMatch(ObservedPod::isRunning)
+                        && PodActionPlanner.hasWork(view);
+        return new InitContainerPlan(
+                inits.stream().filter(InitContainerPlan::isSidecar).toList(), !waits, false);
     }
 
     private static InitContainerPlan inOrder(
             PodSnapshot view, List<PodContainer> inits, @Nullable String sandbox) {
+        int reached = inits.size() - 1;
+        while (reached > 0 && view.latest(inits.get(reached).name(), sandbox) == null) {
+            reached--;
+        }
         var sidecars = new ArrayList<PodContainer>();
-        for (var init : inits) {
+        for (int i = 0; i < inits.size(); i++) {
+            var init = inits.get(i);
             var latest = view.latest(init.name(), sandbox);
             if (isSidecar(init)) {
                 sidecars.add(init);
-                if (!started(init, latest, view)) {
+                if (i >= reached && !started(init, latest, view)) {
                     return new InitContainerPlan(sidecars, false, false);
                 }
-            } else if (!succeeded(latest)) {
+            } else if (i >= reached && !succeeded(latest)) {
                 return failedPermanently(init, latest)
                         ? new InitContainerPlan(List.of(), false, true)
                         : new InitContainerPlan(plus(sidecars, init), false, false);

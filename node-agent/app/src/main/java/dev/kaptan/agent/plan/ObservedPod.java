@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /** The sandboxes and containers of one Pod in the runtime, newest first. */
 public record ObservedPod(List<Sandbox> sandboxes, List<Container> containers) {
@@ -46,6 +47,15 @@ public record ObservedPod(List<Sandbox> sandboxes, List<Container> containers) {
     /** Returns all instances of a container, newest first. */
     public List<Container> instances(String name) {
         return containers.stream().filter(c -> c.name().equals(name)).toList();
+    }
+
+    /** Returns the exit of the newest instance of a container that has exited, or null. */
+    public ContainerState.@Nullable Exited lastExit(String name) {
+        return instances(name).stream()
+                .map(ObservedPod::exit)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     public List<Container> running() {

@@ -3,6 +3,7 @@ package dev.kaptan.agent.plan;
 import dev.kaptan.runtime.Container;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** One action for a Pod. Actions are executed in order. */
@@ -30,12 +31,20 @@ public sealed interface PodAction {
      * A container to stop.
      *
      * @param message the message of the {@code Killing} event
-     * @param order the termination order; 0 stops first
+     * @param order the termination order: 0 for a main container, and higher for the sidecars that
+     *     stop after it; {@link #UNORDERED} for a container that no other waits for
      */
     record KillTarget(Container container, Duration grace, String message, int order) {
 
-        KillTarget(Container container, Duration grace, String message) {
-            this(container, grace, message, 0);
+        static final int UNORDERED = -1;
+
+        public KillTarget(Container container, Duration grace, String message) {
+            this(container, grace, message, UNORDERED);
+        }
+
+        /** Returns whether this container's stop signal waits for the other's exit. */
+        public boolean stopsAfter(KillTarget other) {
+            return other.order != UNORDERED && other.order < order;
         }
     }
 
@@ -43,8 +52,14 @@ public sealed interface PodAction {
      * Pulls the image according to its pull policy, then creates and starts a container.
      *
      * @param round the number of RestartAllContainers restarts so far
+     * @param notBefore the action is skipped if the actions before it end earlier than this
      */
-    record StartContainer(String container, int attempt, int round) implements PodAction {}
+    record StartContainer(String container, int attempt, int round, Instant notBefore)
+            implements PodAction {
+        public StartContainer(String container, int attempt, int round) {
+            this(container, attempt, round, Instant.MIN);
+        }
+    }
 
     /** Applies the CPU and memory from the Pod spec to a running container. */
     record ResizeContainer(Container container) implements PodAction {}

@@ -4,6 +4,8 @@ import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.Sandbox;
 
+import io.fabric8.kubernetes.api.model.Pod;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -56,7 +58,9 @@ public final class PodActionPlanner {
         var steps = new ArrayList<PodAction>();
         if (lost != null) {
             steps.add(new PodAction.AnnounceSandboxChange());
-            steps.addAll(PodTerminationPlanner.kill(view, PodAccessors.gracePeriod(view.pod())));
+            steps.addAll(
+                    PodTerminationPlanner.kill(
+                            view.pod(), view.observed(), PodAccessors.gracePeriod(view.pod())));
         }
         view.observed().sandboxes().forEach(old -> steps.add(new PodAction.StopSandbox(old.id())));
         steps.add(new PodAction.PrepareVolumes());
@@ -66,7 +70,7 @@ public final class PodActionPlanner {
     }
 
     /** Returns whether a main container still needs to run. Only then is a new sandbox created. */
-    private static boolean hasWork(PodSnapshot view) {
+    static boolean hasWork(PodSnapshot view) {
         return PodContainer.mainContainers(view.pod()).stream()
                 .anyMatch(main ->
                         !(ContainerDecision.of(main, view, null)
@@ -98,6 +102,12 @@ public final class PodActionPlanner {
         steps.addAll(DeadContainerSelector.of(view));
         steps.addAll(containers.resizes()); // last, because the kernel may reject them
         return new PodPlan(steps, containers.backedOff(), containers.nextSyncTime(runs.endsAt()));
+    }
+
+    /** Plans to stop the containers of a Pod that no longer exists, by its last known spec. */
+    public static List<PodAction> planRemoved(Pod pod, ObservedPod observed) {
+        return PodTerminationPlanner.kill(
+                pod, observed, PodLifecycleState.gracePeriodAfterRemoval(pod));
     }
 
     /** Plans the removal of a deleted Pod's remaining runtime state. */

@@ -32,7 +32,7 @@ public sealed interface PodLifecycleState {
     static PodLifecycleState of(Pod pod, @Nullable PodEviction eviction, Instant now) {
         var grace = PodAccessors.gracePeriod(pod);
         if (PodAccessors.isDeleted(pod)) {
-            return new Deleted(grace);
+            return new Deleted(deletionGracePeriod(pod));
         }
         if (PodAccessors.isTerminal(pod)) {
             return new Terminal(grace);
@@ -42,6 +42,20 @@ public sealed interface PodLifecycleState {
         }
         var endsAt = deadline(pod);
         return now.isBefore(endsAt) ? new Active(endsAt) : new DeadlineExceeded(grace);
+    }
+
+    /** As upstream, a deleted Pod has at least one second, so that its preStop hooks run. */
+    static Duration deletionGracePeriod(Pod pod) {
+        var grace = PodAccessors.gracePeriod(pod);
+        return grace.isZero() ? Duration.ofSeconds(1) : grace;
+    }
+
+    /**
+     * Returns the grace period of a Pod that no longer exists. Removing its manifest is the normal
+     * way to stop a static Pod; any other was deleted by force.
+     */
+    static Duration gracePeriodAfterRemoval(Pod pod) {
+        return PodAccessors.isStatic(pod) ? deletionGracePeriod(pod) : Duration.ofSeconds(1);
     }
 
     private static Instant deadline(Pod pod) {

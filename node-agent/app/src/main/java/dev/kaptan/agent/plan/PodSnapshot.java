@@ -3,6 +3,7 @@ package dev.kaptan.agent.plan;
 import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,20 @@ public record PodSnapshot(
         backOffs = Map.copyOf(backOffs);
         failures = Map.copyOf(failures);
         health = Map.copyOf(health);
+    }
+
+    /** Returns this snapshot at a later time, with the status and probe results of that time. */
+    public PodSnapshot with(
+            PodStatus status, Map<String, ProbeResults> probeResults, Instant later) {
+        var reported =
+                new Pod(
+                        pod.getApiVersion(),
+                        pod.getKind(),
+                        pod.getMetadata(),
+                        pod.getSpec(),
+                        status);
+        return new PodSnapshot(
+                reported, observed, backOffs, failures, probeResults, resizing, eviction, later);
     }
 
     public PodLifecycleState lifetime() {

@@ -7,8 +7,11 @@ import dev.kaptan.agent.spec.PodContainer.ContainerRole;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.Sandbox;
 
+import io.fabric8.kubernetes.api.model.Pod;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 
 /** Plans the termination of a Pod: first its containers, then its sandbox. */
@@ -29,7 +32,7 @@ final class PodTerminationPlanner {
      * logs.
      */
     static List<PodAction> stopAll(PodSnapshot view, Duration grace) {
-        var steps = new ArrayList<>(kill(view, grace));
+        var steps = new ArrayList<>(kill(view.pod(), view.observed(), grace));
         view.observed().sandboxes().stream()
                 .filter(Sandbox::running)
                 .map(sandbox -> new PodAction.StopSandbox(sandbox.id()))
@@ -38,18 +41,23 @@ final class PodTerminationPlanner {
     }
 
     /** Plans to stop the main containers first, then the sidecars in reverse order. */
-    static List<PodAction> kill(PodSnapshot view, Duration grace) {
-        var sidecars =
-                PodContainer.initContainers(view.pod()).stream()
-                        .filter(init -> init.role() == ContainerRole.SIDECAR)
-                        .map(PodContainer::name)
-                        .toList()
-                        .reversed();
+    static List<PodAction> kill(Pod pod, ObservedPod observed, Duration grace) {
+        var order = new HashMap<String, Integer>();
+        PodContainer.mainContainers(pod).forEach(main -> order.put(main.name(), 0));
+        for (var init : PodContainer.initContainers(pod).reversed()) {
+            if (init.role() == ContainerRole.SIDECAR) {
+                order.put(init.name(), order.size());
+            }
+        }
         var targets =
-                view.observed().running().stream()
+                observed.running().stream()
                         .map(c ->
                                 new PodAction.KillTarget(
-                                        c, grace, stopping(c), sidecars.indexOf(c.name()) + 1))
+                                        c,
+                                        grace,
+                                        stopping(c),
+                                        order.getOrDefault(
+                                                c.name(), PodAction.KillTarget.UNORDERED)))
                         .toList();
         return targets.isEmpty() ? List.of() : List.of(new PodAction.KillContainers(targets));
     }

@@ -2,94 +2,119 @@ package dev.kaptan.agent.probe;
 
 import dev.kaptan.agent.handler.ProbeOrHookResult;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
+import dev.kaptan.client.workqueue.DelayScheduler;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs one probe for one container instance until it is stopped. */
-final class ProbeWorker implements Runnable {
-
-    /** Sleeps for a duration; tests replace it to avoid real delays. */
-    @FunctionalInterface
-    interface Sleeper {
-        void sleep(Duration duration) throws InterruptedException;
-    }
-
+/**
+ * Runs one probe for one container instance until it is stopped. The period counts from the start
+ * of a probe. After a probe that took longer, the next one starts at once.
+ */
+final class ProbeWorker {
     private final ProbeSchedule times;
+    private final BooleanSupplier enabled;
     private final Supplier<ProbeOrHookResult> probe;
-    private final Supplier<Boolean> enabled;
-    private final Consumer<ProbeResult> onResult;
     private final Consumer<ProbeOrHookResult> onProblem;
-    private final Instant startedAt;
-    private final InstantSource clock;
-    private final Sleeper sleeper;
-    private final Sleeper whileDisabled;
+    private final Consumer<ProbeResult> onResult;
+    private final Executor threads;
+    private final DelayScheduler timers;
     private ProbeResultStreak resultStreak = ProbeResultStreak.EMPTY;
 
+    /** Identifies the current series of ticks. Timers cannot be canceled, so earlier ones lapse. */
+    private int series;
+
+    private boolean probing;
+    private boolean overdue;
+    private volatile boolean stopped;
+
     /**
-     * @param enabled whether to probe now: liveness and readiness probes wait for the startup probe
-     * @param startedAt the container's start time, from which the initial delay counts
-     * @param whileDisabled sleeps between checks of {@code enabled}, and may return early
+     * @param enabled whether to probe at a tick
+     * @param onResult receives each change of the result, once its threshold is reached
      */
     ProbeWorker(
             ProbeSchedule times,
+            BooleanSupplier enabled,
             Supplier<ProbeOrHookResult> probe,
-            Supplier<Boolean> enabled,
-            Consumer<ProbeResult> onResult,
             Consumer<ProbeOrHookResult> onProblem,
-            Instant startedAt,
-            InstantSource clock,
-            Sleeper sleeper,
-            Sleeper whileDisabled) {
+            Consumer<ProbeResult> onResult,
+            Executor threads,
+            DelayScheduler timers) {
         this.times = times;
-        this.probe = probe;
         this.enabled = enabled;
-        this.onResult = onResult;
+        this.probe = probe;
         this.onProblem = onProblem;
-        this.startedAt = startedAt;
-        this.clock = clock;
-        this.sleeper = sleeper;
-        this.whileDisabled = whileDisabled;
+        this.onResult = onResult;
+        this.threads = threads;
+        this.timers = timers;
     }
 
-    @Override
-    public void run() {
+    /** Ticks after the delay and then once in each period, instead of at the earlier times. */
+    synchronized void tickAfter(Duration delay) {
+        int current = ++series;
+        timers.after(delay, () -> tick(current));
+    }
+
+    /** Discards the result of a probe that is running. */
+    void stop() {
+        stopped = true;
+    }
+
+    private synchronized void tick(int ofSeries) {
+        if (ofSeries == series && !stopped) {
+            tickAfter(times.period());
+            overdue = true;
+            startIfDue();
+        }
+    }
+
+    private void startIfDue() {
+        if (overdue && !probing) {
+            overdue = false;
+            probing = !stopped && enabled.getAsBoolean();
+            if (probing) {
+                start();
+            }
+        }
+    }
+
+    private void start() {
         try {
-            var untilFirst =
-                    Duration.between(clock.instant(), startedAt.plus(times.initialDelay()));
-            if (untilFirst.isPositive()) {
-                sleeper.sleep(untilFirst);
-            }
-            while (!Thread.currentThread().isInterrupted()) {
-                if (enabled.get()) {
-                    probeOnce();
-                    sleeper.sleep(times.period());
-                } else {
-                    whileDisabled.sleep(times.period());
+            threads.execute(() -> {
+                try {
+                    record(probe.get());
+                } finally {
+                    finish();
                 }
-            }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
+            });
+        } catch (RejectedExecutionException agentIsStopping) {
+            stop();
         }
     }
 
-    private void probeOnce() {
-        var handlerResult = probe.get();
-        if (Thread.currentThread().isInterrupted()) {
-            return; // the container is stopping, so the result is meaningless
+    private synchronized void finish() {
+        probing = false;
+        startIfDue();
+    }
+
+    private void record(ProbeOrHookResult result) {
+        if (stopped || Thread.currentThread().isInterrupted()) {
+            return;
         }
-        if (!handlerResult.success() || handlerResult.warning()) {
-            onProblem.accept(handlerResult);
+        if (result.outcome() != ProbeOrHookResult.Outcome.SUCCESS) {
+            onProblem.accept(result);
+        }
+        if (result.outcome() == ProbeOrHookResult.Outcome.ERROR) {
+            return;
         }
         var before = resultStreak.result();
         resultStreak =
                 resultStreak.plus(
-                        handlerResult.success(),
-                        times.successThreshold(),
-                        times.failureThreshold());
+                        result.success(), times.successThreshold(), times.failureThreshold());
         if (resultStreak.result() != before) {
             onResult.accept(resultStreak.result());
         }

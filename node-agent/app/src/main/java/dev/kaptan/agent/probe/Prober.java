@@ -22,6 +22,12 @@ public interface Prober {
     /** Returns the probe results of a Pod's running containers, by container ID. */
     Map<String, ProbeResults> health(ObservedPod observed);
 
-    /** Stops all probes of a terminating Pod. */
+    /**
+     * Keeps the results of a terminating Pod's containers, and goes on probing only their
+     * readiness.
+     */
+    void stopLivenessAndStartup(String uid);
+
+    /** Stops all probes of a Pod that has left the node. */
     void stop(String uid);
 }

@@ -67,12 +67,9 @@ public final class AllocationManager {
 
     /** Allocates the resources that a Pod requests, if they fit. */
     public ResizeResult allocate(Pod pod, ObservedPod observed) {
-        if (PodAccessors.isDeleted(pod) || PodAccessors.isTerminal(pod)) {
-            return ResizeResult.unchanged(pod);
-        }
         var before = withAllocatedResources(pod, observed);
-        if (before == pod) {
-            return ResizeResult.unchanged(pod);
+        if (before == pod || PodAccessors.isDeleted(pod) || PodAccessors.isTerminal(pod)) {
+            return ResizeResult.unchanged(before);
         }
         return exclusively(() -> decide(pod, before, observed));
     }

@@ -72,11 +72,14 @@ public record ContainerSimulator(PodSource pods, PodScript script)
     public void syncWorkers(Pod pod, ObservedPod observed, @Nullable String address) {}
 
     @Override
+    public void stopLivenessAndStartup(String uid) {}
+
+    @Override
     public void stop(String uid) {}
 
     @Override
     public ProbeOrHookResult run(
             LifecycleHandler hook, ProbeOrHookTarget target, Duration timeout) {
-        return new ProbeOrHookResult(true, "");
+        return ProbeOrHookResult.success("");
     }
 }

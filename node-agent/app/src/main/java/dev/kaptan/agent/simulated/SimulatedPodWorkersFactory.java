@@ -40,6 +40,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -89,6 +90,7 @@ record SimulatedPodWorkersFactory(
                                 evictionState,
                                 PodTracer.OFF,
                                 latency -> {},
+                                Duration.ZERO,
                                 addresses,
                                 context.clock()),
                         threads);
@@ -110,13 +112,21 @@ record SimulatedPodWorkersFactory(
     private PodActionExecutor executor(
             PodResizer resizer, PodEventSink events, ExecutorService threads) {
         var hooks = new LifecycleHookRunner(simulator, events);
+        var killer =
+                new ContainerKiller(
+                        simulator.pods(),
+                        runtime,
+                        hooks,
+                        events,
+                        threads,
+                        context.timers(),
+                        context.clock());
         return new PodActionExecutor(
                 runtime,
                 cache,
                 host,
-                starter(hooks, events),
-                new ContainerKiller(
-                        simulator.pods(), runtime, hooks, events, threads, context.clock()),
+                starter(hooks, killer, events),
+                killer,
                 resizer,
                 PodCgroups.NONE,
                 events,
@@ -127,7 +137,8 @@ record SimulatedPodWorkersFactory(
                 context.clock());
     }
 
-    private ContainerStarter starter(LifecycleHookRunner hooks, PodEventSink events) {
+    private ContainerStarter starter(
+            LifecycleHookRunner hooks, ContainerKiller killer, PodEventSink events) {
         var capacity =
                 Map.of(
                         "cpu", new Quantity(Integer.toString(ContainerSimulator.NODE.cpus())),
@@ -143,7 +154,9 @@ record SimulatedPodWorkersFactory(
                 pod -> Map.of(),
                 new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES, true)),
                 hooks,
+                killer,
                 events,
+                node::minor,
                 addresses);
     }
 }

@@ -162,6 +162,18 @@ public record PodContainer(
                 .orElse(null);
     }
 
+    /** Returns the {@code fieldPath} by which an Event refers to a container. */
+    public static String fieldPath(Pod pod, String name) {
+        var container = named(pod, name);
+        var field =
+                switch (container == null ? ContainerRole.MAIN : container.role()) {
+                    case INIT, SIDECAR -> "initContainers";
+                    case MAIN -> "containers";
+                    case EPHEMERAL -> "ephemeralContainers";
+                };
+        return "spec.%s{%s}".formatted(field, name);
+    }
+
     public static List<PodContainer> ephemeralContainers(Pod pod) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .map(spec ->

@@ -18,8 +18,10 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Generates the waiting, running or terminated state of a container, with upstream's reasons and
@@ -27,6 +29,9 @@ import java.util.Objects;
  */
 final class ContainerStateGenerator {
     private static final int KILLED = 137;
+
+    /** The limit on termination messages, of which each container has an equal share. */
+    private static final int MAX_MESSAGE_BYTES_OF_POD = 12 * 1024;
 
     private final PodStatusInput input;
 
@@ -41,7 +46,9 @@ final class ContainerStateGenerator {
     ContainerState currentState(PodContainer container, @Nullable Container latest) {
         var held = input.backedOff(container.name());
         if (held != null) {
-            return backoffState(container, held);
+            return latest != null && isUnreportedExit(container, latest)
+                    ? terminatedState(latest)
+                    : backoffState(container, held);
         }
         if (latest != null && latest.state() instanceof Running(var startedAt)) {
             return new ContainerStateBuilder()
@@ -73,17 +80,37 @@ final class ContainerStateGenerator {
     boolean waitsAfterExit(PodContainer container, List<Container> instances) {
         return !instances.isEmpty()
                 && ObservedPod.exit(instances.getFirst()) != null
-                && (input.backedOff(container.name()) != null
+                && ((input.backedOff(container.name()) != null
+                                && !isUnreportedExit(container, instances.getFirst()))
                         || input.view().restartsWithAll(instances.getFirst())
                         || waitingUntilStarted(container, instances.getFirst()) != null);
     }
 
+    /** Returns whether an instance's exit is yet to be shown, which comes before its backoff. */
+    private boolean isUnreportedExit(PodContainer container, Container latest) {
+        return latest.state() instanceof Exited
+                && !input.view().failures().containsKey(container.name())
+                && !input.view().restartsWithAll(latest)
+                && PodAccessors.status(input.view().pod(), container.name())
+                        .filter(status ->
+                                id(latest).equals(status.getContainerID())
+                                        && status.getState() != null
+                                        && status.getState().getRunning() == null)
+                        .isEmpty();
+    }
+
     /**
-     * Returns the reported Waiting state of an exited container whose backoff has just ended, or
-     * null. It stays until the next instance exists, so that the status never returns to an earlier
+     * Returns the Waiting state of an exited container that is about to restart, or null if it has
+     * none. It stays until the next instance exists, so that the status never returns to an earlier
      * exit.
      */
     private @Nullable ContainerState waitingUntilStarted(PodContainer container, Container exited) {
+        var failure = input.view().failures().get(container.name());
+        if (failure != null
+                && input.startsNow(container.name())
+                && !failure.showsBackOff(input.view().now())) {
+            return waiting(failure.reason(), failure.message());
+        }
         return PodAccessors.status(input.view().pod(), container.name())
                 .filter(status ->
                         input.startsNow(container.name())
@@ -119,16 +146,24 @@ final class ContainerStateGenerator {
     }
 
     private @Nullable String message(Container container, Exited exit) {
-        var written = input.messages().get(container.id());
-        if (written != null && !written.isEmpty()) {
-            return written;
-        }
-        return exit.message().isEmpty() ? null : exit.message();
+        var message =
+                Stream.of(exit.message(), input.messages().getOrDefault(container.id(), ""))
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(": "))
+                        .getBytes(StandardCharsets.UTF_8);
+        var spec = input.view().pod().getSpec();
+        int containers =
+                spec.getInitContainers().size()
+                        + spec.getContainers().size()
+                        + spec.getEphemeralContainers().size();
+        int length = Math.min(message.length, MAX_MESSAGE_BYTES_OF_POD / containers);
+        return length == 0 ? null : new String(message, 0, length, StandardCharsets.UTF_8);
     }
 
     private ContainerState backoffState(PodContainer container, PodPlan.BackedOffContainer held) {
         var failure = input.view().failures().get(container.name());
-        if (failure == null) {
+        if (failure == null
+                || (failure.leftExitedContainer() && failure.showsBackOff(input.view().now()))) {
             return waiting(
                     "CrashLoopBackOff",
                     "back-off %s restarting failed container=%s pod=%s"
@@ -161,29 +196,22 @@ final class ContainerStateGenerator {
     }
 
     /**
-     * Returns whether all preceding init containers succeeded, so that the container could have
-     * run.
+     * Returns whether a container without an instance could have run, by what the status showed
+     * before the Pod terminated: it had an instance, or it was the next to start.
      */
     private boolean couldHaveRun(PodContainer container) {
-        return PodContainer.initContainers(input.view().pod()).stream()
-                .takeWhile(init -> !init.name().equals(container.name()))
-                .filter(init -> init.role() == ContainerRole.INIT)
-                .allMatch(this::hasSucceeded);
-    }
-
-    /**
-     * Returns whether an init container succeeded. Falls back to the Pod status if the runtime has
-     * no exit code for it.
-     */
-    private boolean hasSucceeded(PodContainer init) {
-        var exit = ObservedPod.exit(input.view().observed().latest(init.name()));
-        if (exit != null) {
-            return exit.exitCode() == 0;
+        var pod = input.view().pod();
+        var inits = PodContainer.initContainers(pod);
+        if (PodAccessors.status(pod, container.name())
+                .map(ContainerStatus::getContainerID)
+                .isPresent()) {
+            return true;
         }
-        return PodAccessors.status(input.view().pod(), init.name())
-                .map(status -> status.getState() == null ? null : status.getState().getTerminated())
-                .filter(end -> Objects.equals(end.getExitCode(), 0))
-                .isPresent();
+        return switch (container.role()) {
+            case INIT, SIDECAR -> inits.getFirst().name().equals(container.name());
+            case MAIN -> inits.isEmpty() || PodConditionGenerator.isInitialized(pod);
+            case EPHEMERAL -> false;
+        };
     }
 
     private static ContainerState unknown() {

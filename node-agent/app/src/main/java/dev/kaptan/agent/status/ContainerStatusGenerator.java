@@ -8,6 +8,7 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.PodContainer.ContainerRole;
 import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.adapter.ImageReference;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -43,16 +44,20 @@ final class ContainerStatusGenerator {
                         .withName(container.name())
                         .withImage(container.image())
                         .withImageID("")
+                        .withVolumeMounts(VolumeMountStatusGenerator.of(container, latest))
                         .withRestartCount(0)
                         .withReady(ready(container, latest))
-                        .withStarted(started(container, latest))
+                        .withStarted(
+                                container.role() == ContainerRole.EPHEMERAL
+                                        ? null
+                                        : started(container, latest))
                         .withState(states.currentState(container, latest))
                         .withLastState(lastState(container, instances));
         if (latest != null) {
-            status.withImageID(latest.imageId())
+            status.withImage(ImageReference.qualified(latest.imageReference()))
+                    .withImageID(latest.imageId())
                     .withContainerID(states.id(latest))
-                    .withRestartCount(latest.attempt())
-                    .withVolumeMounts(VolumeMountStatusGenerator.of(container, latest));
+                    .withRestartCount(latest.attempt());
         }
         if (container.role() == ContainerRole.MAIN || container.role() == ContainerRole.SIDECAR) {
             addResources(status, container, latest);
@@ -73,15 +78,20 @@ final class ContainerStatusGenerator {
     }
 
     /**
-     * Returns the previously reported Terminated status of a container that the runtime has lost,
-     * for example in a reboot. Returns null while the Pod is active.
+     * Returns the final status of a container that the runtime does not have: one that it has lost,
+     * for example in a reboot, or that a terminated Pod never created. Returns null while the Pod
+     * is active.
      */
     private @Nullable ContainerStatus reportedTermination(PodContainer container) {
         if (input.view().lifetime() instanceof PodLifecycleState.Active) {
             return null;
         }
         return PodAccessors.status(input.view().pod(), container.name())
-                .filter(each -> each.getState() != null && each.getState().getTerminated() != null)
+                .filter(each -> each.getState() != null)
+                .filter(each ->
+                        each.getState().getTerminated() != null
+                                || (each.getContainerID() == null
+                                        && PodAccessors.isTerminal(input.view().pod())))
                 .orElse(null);
     }
 
@@ -94,7 +104,11 @@ final class ContainerStatusGenerator {
                 states.waitsAfterExit(container, instances)
                         ? instances
                         : instances.stream().skip(1).toList();
+        boolean isInit =
+                container.role() == ContainerRole.INIT || container.role() == ContainerRole.SIDECAR;
         return ended.stream()
+                // The kubelet removes the init containers of a sandbox that it replaces.
+                .filter(run -> !isInit || run.sandboxId().equals(instances.getFirst().sandboxId()))
                 .filter(run -> ObservedPod.exit(run) != null)
                 .findFirst()
                 .map(states::terminatedState)

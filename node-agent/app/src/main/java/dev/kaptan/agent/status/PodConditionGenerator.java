@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 
 /** Generates the Pod conditions that the kubelet owns, and preserves all others. */
 final class PodConditionGenerator {
+    static final String BY_KUBELET = "TerminationByKubelet";
+
     private static final String RESIZE_PENDING = "PodResizePending";
     private static final String RESIZE_IN_PROGRESS = "PodResizeInProgress";
     private static final String RESTARTING = "AllContainersRestarting";
@@ -50,7 +52,7 @@ final class PodConditionGenerator {
         var containersReady = containersReady(inits, mains);
         var conditions = new ArrayList<PodCondition>();
         conditions.add(readyToStart());
-        conditions.add(initialized(inits));
+        conditions.add(initialized(inits, mains));
         conditions.add(ready(containersReady));
         conditions.add(containersReady);
         if (existing("PodScheduled") == null) {
@@ -62,13 +64,20 @@ final class PodConditionGenerator {
         }
         if (input.view().lifetime() instanceof PodLifecycleState.Evicted(var why)
                 && why.disruption()) {
-            conditions.add(condition(DISRUPTION, "True", "TerminationByKubelet", why.message()));
+            conditions.add(condition(DISRUPTION, "True", BY_KUBELET, why.message()));
         }
         var created = conditions.stream().map(PodCondition::getType).toList();
         existing()
                 .filter(c -> !owns(c.getType()) && !created.contains(c.getType()))
                 .forEach(conditions::add);
         return conditions;
+    }
+
+    /** Returns whether the stored status says that the Pod is initialized. */
+    static boolean isInitialized(Pod pod) {
+        return pod.getStatus() != null
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(c -> c.getType().equals("Initialized") && isTrue(c));
     }
 
     static boolean owns(String type) {
@@ -116,7 +125,7 @@ final class PodConditionGenerator {
         return sandbox.running() && (PodAccessors.usesHostNetwork(pod) || sandbox.ip() != null);
     }
 
-    private PodCondition initialized(List<ContainerStatus> statuses) {
+    private PodCondition initialized(List<ContainerStatus> statuses, List<ContainerStatus> mains) {
         var specs = PodContainer.initContainers(pod);
         var incomplete = new ArrayList<String>();
         for (int i = 0; i < specs.size(); i++) {
@@ -132,7 +141,9 @@ final class PodConditionGenerator {
         if (phase.equals(PodPhaseCalculator.SUCCEEDED)) {
             return condition("Initialized", "True", "PodCompleted", null);
         }
+        // A sidecar that restarts, or a new sandbox, does not undo it.
         return incomplete.isEmpty()
+                        || mains.stream().anyMatch(main -> main.getContainerID() != null)
                 ? met("Initialized")
                 : unmet(
                         "Initialized",
@@ -188,8 +199,11 @@ final class PodConditionGenerator {
                                 existing(type) == null
                                         ? "corresponding condition of pod readiness gate \"%s\" does not exist."
                                                 .formatted(type)
-                                        : "the status of pod readiness gate \"%s\" is not \"True\", but False"
-                                                .formatted(type));
+                                        : "the status of pod readiness gate \"%s\" is not \"True\", but %s"
+                                                .formatted(
+                                                        type,
+                                                        Objects.requireNonNull(existing(type))
+                                                                .getStatus()));
         return unmet("Ready", "ReadinessGatesNotReady", String.join(", ", messages.toList()));
     }
 

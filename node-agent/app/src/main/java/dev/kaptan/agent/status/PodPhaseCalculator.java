@@ -1,6 +1,7 @@
 package dev.kaptan.agent.status;
 
 import dev.kaptan.agent.plan.PodLifecycleState;
+import dev.kaptan.agent.plan.PodSnapshot;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.PodContainer.ContainerRole;
 
@@ -42,6 +43,34 @@ final class PodPhaseCalculator {
         return mains.stream().anyMatch(main -> main.getContainerID() != null) ? RUNNING : PENDING;
     }
 
+    /**
+     * Returns the phase that the conditions reflect. As upstream, a Pod whose deadline has passed
+     * or whose init container has failed is unready at once, although its phase waits for its
+     * containers. A Pod that is deleted before all containers were created keeps its conditions.
+     */
+    static String forConditions(
+            PodStatusInput input,
+            List<ContainerStatus> inits,
+            List<ContainerStatus> mains,
+            String phase) {
+        var view = input.view();
+        if (view.lifetime() instanceof PodLifecycleState.DeadlineExceeded
+                || "DeadlineExceeded"
+                        .equals(
+                                view.pod().getStatus() == null
+                                        ? null
+                                        : view.pod().getStatus().getReason())) {
+            return FAILED;
+        }
+        if (mains.stream().allMatch(main -> main.getContainerID() != null)) {
+            return phase;
+        }
+        if (initFailed(PodContainer.initContainers(view.pod()), inits)) {
+            return FAILED;
+        }
+        return view.lifetime() instanceof PodLifecycleState.Deleted ? PENDING : phase;
+    }
+
     private static String ofContainers(
             PodStatusInput input, List<ContainerStatus> inits, List<ContainerStatus> mains) {
         var view = input.view();
@@ -65,11 +94,26 @@ final class PodPhaseCalculator {
                     ? FAILED
                     : RUNNING;
         }
-        return activePhase(
-                PodContainer.initContainers(view.pod()),
-                inits,
-                PodContainer.mainContainers(view.pod()),
-                mains);
+        var phase =
+                activePhase(
+                        PodContainer.initContainers(view.pod()),
+                        inits,
+                        PodContainer.mainContainers(view.pod()),
+                        mains);
+        return phase.equals(RUNNING) && initializesAgain(view, inits) ? PENDING : phase;
+    }
+
+    /**
+     * Returns whether only init containers and sidecars have run in a sandbox that replaced
+     * another.
+     */
+    private static boolean initializesAgain(PodSnapshot view, List<ContainerStatus> inits) {
+        var sandbox = view.observed().latestSandbox();
+        return sandbox != null
+                && inits.stream().anyMatch(init -> init.getState().getRunning() != null)
+                && PodContainer.mainContainers(view.pod()).stream()
+                        .allMatch(
+                                main -> view.observed().latest(main.name(), sandbox.id()) == null);
     }
 
     static String activePhase(

@@ -7,18 +7,25 @@ import dev.kaptan.agent.spec.PodResources;
 import dev.kaptan.client.meta.PodIps;
 import dev.kaptan.client.resource.PodQos;
 
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 
 /** Generates the status of a Pod. */
 public final class PodStatusGenerator {
+
+    public static final String DEADLINE_MESSAGE =
+            "Pod was active on the node longer than the specified deadline";
 
     private PodStatusGenerator() {}
 
@@ -26,7 +33,9 @@ public final class PodStatusGenerator {
         var view = input.view();
         var pod = view.pod();
         var start = PodAccessors.startTime(pod);
-        if (start == null && PodAccessors.isTerminal(pod) && !view.observed().runsAnything()) {
+        if (PodAccessors.isTerminal(pod)
+                && pod.getStatus().getContainerStatuses().isEmpty()
+                && !view.observed().runsAnything()) {
             // The Pod was rejected and has no containers to report.
             return pod.getStatus();
         }
@@ -37,16 +46,21 @@ public final class PodStatusGenerator {
         var status =
                 new PodStatusBuilder()
                         .withPhase(phase)
-                        .withConditions(new PodConditionGenerator(input, phase).of(inits, mains))
+                        .withConditions(
+                                new PodConditionGenerator(
+                                                input,
+                                                PodPhaseCalculator.forConditions(
+                                                        input, inits, mains, phase))
+                                        .of(inits, mains))
                         .withHostIP(input.hostIps().getFirst())
                         .withHostIPs(input.hostIps().stream().map(HostIP::new).toList())
                         .withStartTime(
                                 StatusTimestampFormatter.seconds(
                                         start == null ? view.now() : start))
                         .withInitContainerStatuses(inits)
-                        .withContainerStatuses(mains)
+                        .withContainerStatuses(byName(mains))
                         .withEphemeralContainerStatuses(
-                                statuses.of(PodContainer.ephemeralContainers(pod)))
+                                byName(statuses.of(PodContainer.ephemeralContainers(pod))))
                         .withQosClass(qosClass(pod))
                         .withObservedGeneration(pod.getMetadata().getGeneration());
         keepClaims(status, pod.getStatus());
@@ -58,6 +72,11 @@ public final class PodStatusGenerator {
         }
         addReason(status, input, phase);
         return status.build();
+    }
+
+    /** The kubelet sorts these statuses, so their indexes are not those of the spec. */
+    private static List<ContainerStatus> byName(List<ContainerStatus> statuses) {
+        return statuses.stream().sorted(Comparator.comparing(ContainerStatus::getName)).toList();
     }
 
     /** Preserves the ResourceClaim statuses, which other components own. */
@@ -95,8 +114,7 @@ public final class PodStatusGenerator {
         var old = input.view().pod().getStatus();
         if (input.view().lifetime() instanceof PodLifecycleState.DeadlineExceeded
                 && PodPhaseCalculator.isTerminal(phase)) {
-            status.withReason("DeadlineExceeded")
-                    .withMessage("Pod was active on the node longer than the specified deadline");
+            status.withReason("DeadlineExceeded").withMessage(DEADLINE_MESSAGE);
         } else if (input.view().lifetime() instanceof PodLifecycleState.Evicted(var why)
                 && PodPhaseCalculator.isTerminal(phase)) {
             status.withReason(why.reason()).withMessage(why.message());
@@ -106,11 +124,12 @@ public final class PodStatusGenerator {
     }
 
     /** Returns the kubelet's status for a Pod that failed admission. */
-    public static PodStatus rejected(Pod pod, String reason, String why) {
+    public static PodStatus rejected(Pod pod, String reason, String why, Instant now) {
         return new PodStatusBuilder()
                 .withPhase(PodPhaseCalculator.FAILED)
                 .withReason(reason)
                 .withMessage("Pod was rejected: " + why)
+                .withStartTime(StatusTimestampFormatter.seconds(now))
                 .withQosClass(qosClass(pod))
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
@@ -122,6 +141,14 @@ public final class PodStatusGenerator {
      */
     public static boolean ownsCondition(String type) {
         return PodConditionGenerator.owns(type);
+    }
+
+    /**
+     * Returns whether this is the DisruptionTarget that the agent sets; other components set that
+     * type too.
+     */
+    public static boolean isEviction(PodCondition condition) {
+        return PodConditionGenerator.BY_KUBELET.equals(condition.getReason());
     }
 
     /** Returns whether the new status differs from the old one. */

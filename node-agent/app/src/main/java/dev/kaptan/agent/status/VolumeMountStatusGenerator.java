@@ -7,8 +7,11 @@ import dev.kaptan.runtime.Container;
 import io.fabric8.kubernetes.api.model.VolumeMountStatus;
 import io.fabric8.kubernetes.api.model.VolumeMountStatusBuilder;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Generates a container's volume mount statuses, including recursive read-only (KEP-3857). */
@@ -16,12 +19,13 @@ final class VolumeMountStatusGenerator {
 
     private VolumeMountStatusGenerator() {}
 
-    static List<VolumeMountStatus> of(PodContainer container, Container run) {
+    /**
+     * @param run the container's latest instance; null before the first
+     */
+    static List<VolumeMountStatus> of(PodContainer container, @Nullable Container run) {
+        var labels = run == null ? Map.<String, String>of() : run.labels();
         var recursive =
-                Set.of(
-                        run.labels()
-                                .getOrDefault(ContainerLabels.RECURSIVE_READ_ONLY, "")
-                                .split(","));
+                Set.of(labels.getOrDefault(ContainerLabels.RECURSIVE_READ_ONLY, "").split(","));
         var statuses = new ArrayList<VolumeMountStatus>();
         for (var mount : container.spec().getVolumeMounts()) {
             var status =

@@ -16,7 +16,7 @@ final class BackOffEventMessage {
      */
     static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState workerState) {
         var failure = workerState.failures().get(held.container());
-        if (failure == null) {
+        if (failure == null || failure.leftExitedContainer()) {
             return "Back-off restarting failed container %s in pod %s"
                     .formatted(held.container(), PodAccessors.format(pod));
         }

@@ -2,9 +2,10 @@ package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.runtime.Container;
+import dev.kaptan.client.workqueue.DelayScheduler;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -32,24 +32,44 @@ public final class ContainerKiller {
      */
     private static final Duration MIN_GRACE_PERIOD = Duration.ofSeconds(2);
 
-    /**
-     * A container that is being stopped.
-     *
-     * @param deadline the time at which the container is killed if it is still running
-     * @param stoppedEarly completes when a shortened grace period has stopped the container
-     */
-    private record Termination(
-            Container container,
-            Instant deadline,
-            CompletableFuture<@Nullable Void> stoppedEarly) {}
+    /** A container that is being stopped. */
+    private static final class Termination {
+        final Pod pod;
+        final PodAction.KillTarget target;
+
+        /** When the container is killed if it is still running. */
+        volatile Instant deadline;
+
+        final CompletableFuture<@Nullable Void> expired = new CompletableFuture<>();
+        final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
+        volatile boolean signaled;
+
+        Termination(Pod pod, PodAction.KillTarget target, Instant now) {
+            this.pod = pod;
+            this.target = target;
+            this.deadline = now.plus(target.grace());
+        }
+
+        /** Returns whether the deadline has moved. It never moves to a later time. */
+        synchronized boolean shortenTo(Instant earlier) {
+            boolean moves = earlier.isBefore(deadline);
+            if (moves) {
+                deadline = earlier;
+            }
+            return moves;
+        }
+    }
 
     private final PodSource pods;
     private final ContainerRuntime runtime;
     private final LifecycleHookRunner hooks;
     private final PodEventSink events;
     private final ExecutorService threads;
+    private final DelayScheduler timers;
     private final InstantSource clock;
-    private final Map<String, Termination> terminations = new ConcurrentHashMap<>();
+
+    /** By the UID of their Pod, whose worker runs one action at a time. */
+    private final Map<String, List<Termination>> terminations = new ConcurrentHashMap<>();
 
     public ContainerKiller(
             PodSource pods,
@@ -57,12 +77,14 @@ public final class ContainerKiller {
             LifecycleHookRunner hooks,
             PodEventSink events,
             ExecutorService threads,
+            DelayScheduler timers,
             InstantSource clock) {
         this.pods = pods;
         this.runtime = runtime;
         this.hooks = hooks;
         this.events = events;
         this.threads = threads;
+        this.timers = timers;
         this.clock = clock;
     }
 
@@ -73,76 +95,73 @@ public final class ContainerKiller {
      * @param address the Pod IP, which preStop hooks connect to; null if it has none
      */
     void kill(Pod pod, PodAction.KillContainers kill, @Nullable String address) {
-        var terminationOrdering = new TerminationOrdering(kill.targets());
-        kill.targets().forEach(this::begin);
         var uid = PodAccessors.uid(pod);
-        shortenGracePeriod(uid, pods.pod(uid));
-        inParallel(
-                kill.targets(),
-                target -> {
-                    try {
-                        killOne(pod, target, address, terminationOrdering);
-                    } finally {
-                        terminationOrdering.markStopped(target.order());
-                    }
-                });
-    }
-
-    /** Stops the containers of an orphaned Pod. Its spec is gone, so no preStop hooks run. */
-    void killOrphans(PodAction.KillContainers kill) {
-        inParallel(
-                kill.targets(),
-                target -> stop(target.container(), clock.instant().plus(target.grace())));
-    }
-
-    private void begin(PodAction.KillTarget target) {
-        var container = target.container();
-        var deadline = clock.instant().plus(target.grace());
-        terminations.put(
-                container.id(), new Termination(container, deadline, new CompletableFuture<>()));
-    }
-
-    private void killOne(
-            Pod pod,
-            PodAction.KillTarget target,
-            @Nullable String address,
-            TerminationOrdering terminationOrdering) {
-        var container = target.container();
-        var termination = Objects.requireNonNull(terminations.get(container.id()));
-        events.normal(pod, container.name(), "Killing", target.message());
+        var all =
+                kill.targets().stream()
+                        .map(target -> new Termination(pod, target, clock.instant()))
+                        .toList();
+        terminations.put(uid, all);
         try {
-            var hook = preStop(pod, target, termination, address);
-            CompletableFuture.anyOf(hook, termination.stoppedEarly()).join();
-            terminationOrdering.await(target.order(), remaining(termination.deadline()));
-            stop(container, termination.deadline());
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
+            shortenGracePeriod(uid, pods.pod(uid));
+            inParallel(all, termination -> killOne(termination, all, address));
         } finally {
-            terminations.remove(container.id());
+            terminations.remove(uid);
         }
     }
 
-    private CompletableFuture<Void> preStop(
-            Pod pod,
-            PodAction.KillTarget target,
-            Termination termination,
-            @Nullable String address) {
-        var container = target.container();
-        var spec = PodContainer.named(pod, container.name());
-        if (spec == null
-                || !LifecycleHookRunner.hasPreStop(spec)
-                || !remaining(termination.deadline()).isPositive()) {
+    /** Stops the containers of a Pod that this agent has never seen, so no preStop hooks run. */
+    void killOrphans(PodAction.KillContainers kill) {
+        inParallel(kill.targets(), target -> stop(target, clock.instant().plus(target.grace())));
+    }
+
+    private void killOne(Termination termination, List<Termination> all, @Nullable String address) {
+        var target = termination.target;
+        try {
+            events.normal(termination.pod, target.container().name(), "Killing", target.message());
+            awaitWithinGracePeriod(preStop(termination, address), termination);
+            awaitWithinGracePeriod(predecessors(target, all), termination);
+            if (!Thread.currentThread().isInterrupted()) {
+                termination.signaled = true;
+                stop(target, termination.deadline);
+            }
+        } finally {
+            termination.stopped.complete(null);
+        }
+    }
+
+    private CompletableFuture<?> preStop(Termination termination, @Nullable String address) {
+        var target = termination.target;
+        var spec = PodContainer.named(termination.pod, target.container().name());
+        if (spec == null || !LifecycleHookRunner.hasPreStop(spec) || target.grace().isZero()) {
             return CompletableFuture.completedFuture(null);
         }
-        var hooked = new ProbeOrHookTarget(spec, container.id(), address);
+        var hooked = new ProbeOrHookTarget(spec, target.container().id(), address);
         return CompletableFuture.runAsync(
-                () -> hooks.preStop(pod, hooked, target.grace()), threads);
+                () -> hooks.preStop(termination.pod, hooked, target.grace()), threads);
     }
 
-    private void stop(Container container, Instant deadline) {
+    private static CompletableFuture<?> predecessors(
+            PodAction.KillTarget target, List<Termination> all) {
+        return CompletableFuture.allOf(
+                all.stream()
+                        .filter(other -> target.stopsAfter(other.target))
+                        .map(other -> other.stopped)
+                        .toArray(CompletableFuture[]::new));
+    }
+
+    private void awaitWithinGracePeriod(CompletableFuture<?> done, Termination termination) {
+        if (!done.isDone()) {
+            var expired = termination.expired;
+            timers.after(remaining(termination.deadline), () -> expired.complete(null));
+            await(CompletableFuture.anyOf(done, expired));
+        }
+    }
+
+    private void stop(PodAction.KillTarget target, Instant deadline) {
         var left = remaining(deadline);
         runtime.stopContainer(
-                container.id(), left.compareTo(MIN_GRACE_PERIOD) < 0 ? MIN_GRACE_PERIOD : left);
+                target.container().id(),
+                left.compareTo(MIN_GRACE_PERIOD) < 0 ? MIN_GRACE_PERIOD : left);
     }
 
     private Duration remaining(Instant deadline) {
@@ -153,44 +172,32 @@ public final class ContainerKiller {
      * Kills a terminating Pod's containers sooner if the Pod was deleted again with a shorter grace
      * period. Does not block.
      *
-     * @param pod the current Pod, or null if it no longer exists, which means a grace period of
-     *     zero
+     * @param pod the current Pod, or null if it no longer exists
      */
     void shortenGracePeriod(String uid, @Nullable Pod pod) {
-        if (terminations.isEmpty() || pod != null && !PodAccessors.isDeleted(pod)) {
+        if (pod != null && !PodAccessors.isDeleted(pod)) {
             return;
         }
-        var grace = pod == null ? Duration.ZERO : PodAccessors.gracePeriod(pod);
-        var deadline = clock.instant().plus(grace);
-        for (var termination : terminations.values()) {
-            if (termination.container().pod().uid().equals(uid)
-                    && deadline.isBefore(termination.deadline())
-                    && terminations.replace(
-                            termination.container().id(),
-                            termination,
-                            new Termination(
-                                    termination.container(),
-                                    deadline,
-                                    termination.stoppedEarly()))) {
-                threads.execute(() -> stopAt(deadline, termination));
+        for (var termination : terminations.getOrDefault(uid, List.of())) {
+            var grace =
+                    pod == null
+                            ? PodLifecycleState.gracePeriodAfterRemoval(termination.pod)
+                            : PodLifecycleState.deletionGracePeriod(pod);
+            if (termination.shortenTo(clock.instant().plus(grace))) {
+                timers.after(grace, () -> expire(termination));
             }
         }
     }
 
-    private void stopAt(Instant deadline, Termination termination) {
-        try {
-            Thread.sleep(remaining(deadline));
-            if (terminations.containsKey(termination.container().id())) {
-                stop(termination.container(), deadline);
-                termination.stoppedEarly().complete(null);
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
+    /** A request to stop that is under way has the longer timeout, so another one overtakes it. */
+    private void expire(Termination termination) {
+        if (termination.signaled && !termination.stopped.isDone() && !threads.isShutdown()) {
+            threads.execute(() -> stop(termination.target, termination.deadline));
         }
+        termination.expired.complete(null);
     }
 
-    private void inParallel(
-            List<PodAction.KillTarget> targets, Consumer<PodAction.KillTarget> end) {
+    private <T> void inParallel(List<T> targets, Consumer<T> end) {
         List<? extends Future<?>> ends =
                 targets.stream().map(target -> threads.submit(() -> end.accept(target))).toList();
         ends.forEach(ContainerKiller::await);

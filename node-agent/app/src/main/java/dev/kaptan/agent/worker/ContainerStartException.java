@@ -2,8 +2,6 @@ package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.plan.ContainerStartFailure;
 
-import java.util.Set;
-
 /** Thrown when a container cannot be started; the worker records the failure and retries later. */
 final class ContainerStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -35,7 +33,6 @@ final class ContainerStartException extends RuntimeException {
      * the container, such as a missing Secret.
      */
     boolean backsOff() {
-        return Set.of(ContainerStartFailure.IMAGE_PULL, "RunContainerError", "PostStartHookError")
-                .contains(reason());
+        return reason.equals(ContainerStartFailure.IMAGE_PULL);
     }
 }

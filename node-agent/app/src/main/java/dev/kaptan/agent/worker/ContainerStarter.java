@@ -5,6 +5,7 @@ import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.environment.EnvironmentResolver;
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.image.ImagePullException;
+import dev.kaptan.agent.plan.ContainerStartFailure;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /** Starts one container in a sandbox and records the events. */
 public final class ContainerStarter {
@@ -34,9 +36,14 @@ public final class ContainerStarter {
     private final ServiceEnvSource services;
     private final ContainerSpecFactory specs;
     private final LifecycleHookRunner hooks;
+    private final ContainerKiller killer;
     private final PodEventSink events;
+    private final IntSupplier minor;
     private final List<String> hostIps;
 
+    /**
+     * @param minor the node's minor version of Kubernetes, which decides the wording of events
+     */
     public ContainerStarter(
             ContainerRuntime runtime,
             PodHost host,
@@ -45,7 +52,9 @@ public final class ContainerStarter {
             ServiceEnvSource services,
             ContainerSpecFactory specs,
             LifecycleHookRunner hooks,
+            ContainerKiller killer,
             PodEventSink events,
+            IntSupplier minor,
             List<String> hostIps) {
         this.runtime = runtime;
         this.host = host;
@@ -54,7 +63,9 @@ public final class ContainerStarter {
         this.services = services;
         this.specs = specs;
         this.hooks = hooks;
+        this.killer = killer;
         this.events = events;
+        this.minor = minor;
         this.hostIps = hostIps;
     }
 
@@ -88,19 +99,41 @@ public final class ContainerStarter {
         }
         var spec = specOf(pod, container, step, sandbox, image).sharingProcessesOf(target);
         var id = create(pod, container, sandbox, spec);
-        events.normal(pod, container.name(), "Created", "Container created");
+        boolean named = minor.getAsInt() < 35; // since then, the events of all containers aggregate
+        events.normal(
+                pod,
+                container.name(),
+                "Created",
+                named ? "Created container: " + container.name() : "Container created");
         cgroups.awaitLimits(PodAccessors.uid(pod));
         try {
             runtime.startContainer(id);
         } catch (ContainerRuntimeException failure) {
-            throw failed(pod, container, "RunContainerError", failure.getMessage());
+            throw failed(pod, container, ContainerStartFailure.RUN, failure.getMessage());
         }
-        events.normal(pod, container.name(), "Started", "Container started");
+        events.normal(
+                pod,
+                container.name(),
+                "Started",
+                named ? "Started container " + container.name() : "Container started");
         var address = PodAccessors.address(pod, sandbox, hostIps.getFirst());
-        if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address))) {
-            runtime.stopContainer(id, PodAccessors.gracePeriod(pod));
-            throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
+        postStart(pod, new ProbeOrHookTarget(container, id, address));
+    }
+
+    /** A container whose hook fails is stopped like any other: after its preStop hook. */
+    private void postStart(Pod pod, ProbeOrHookTarget target) {
+        var failure = hooks.postStart(pod, target);
+        if (failure == null || Thread.currentThread().isInterrupted()) {
+            return;
         }
+        var started = runtime.container(target.containerId());
+        if (started != null) {
+            var kill =
+                    new PodAction.KillTarget(
+                            started, PodAccessors.gracePeriod(pod), "FailedPostStartHook");
+            killer.kill(pod, new PodAction.KillContainers(List.of(kill)), target.address());
+        }
+        throw new ContainerStartException(ContainerStartFailure.POST_START, failure);
     }
 
     private Image ensureImage(

@@ -3,10 +3,13 @@ package dev.kaptan.agent.worker;
 import dev.kaptan.agent.handler.HookRunner;
 import dev.kaptan.agent.handler.ProbeOrHookResult;
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
+import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
 import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 
@@ -18,6 +21,11 @@ public final class LifecycleHookRunner {
      */
     private static final Duration POST_START_TIMEOUT = Duration.ofMinutes(10);
 
+    /**
+     * How long a preStop hook may outlast the grace period. Its container is killed before that.
+     */
+    private static final Duration PRE_STOP_OVERRUN = Duration.ofMinutes(1);
+
     private final HookRunner handlerRunner;
     private final PodEventSink events;
 
@@ -26,17 +34,15 @@ public final class LifecycleHookRunner {
         this.events = events;
     }
 
-    /** Runs the postStart hook, if any. Returns false if it fails. */
-    boolean postStart(Pod pod, ProbeOrHookTarget target) {
+    /** Runs the postStart hook, if any. Returns why it failed, or null if it did not. */
+    @Nullable String postStart(Pod pod, ProbeOrHookTarget target) {
         var lifecycle = target.container().spec().getLifecycle();
-        if (lifecycle == null || lifecycle.getPostStart() == null) {
-            return true;
+        var hook = lifecycle == null ? null : lifecycle.getPostStart();
+        if (hook == null) {
+            return null;
         }
-        var handlerResult = handlerRunner.run(lifecycle.getPostStart(), target, POST_START_TIMEOUT);
-        if (!handlerResult.success()) {
-            report(pod, target, lifecycle.getPostStart(), "FailedPostStartHook", handlerResult);
-        }
-        return handlerResult.success();
+        var result = run(pod, "PostStartHook", hook, target, POST_START_TIMEOUT);
+        return result.success() ? null : describe(pod, hook, target, result);
     }
 
     static boolean hasPreStop(PodContainer container) {
@@ -44,37 +50,43 @@ public final class LifecycleHookRunner {
         return lifecycle != null && lifecycle.getPreStop() != null;
     }
 
-    /** Runs the preStop hook for at most the grace period. */
+    /** Runs the preStop hook, which may go on after the grace period while its container runs. */
     void preStop(Pod pod, ProbeOrHookTarget target, Duration grace) {
         var hook = target.container().spec().getLifecycle().getPreStop();
-        var handlerResult = handlerRunner.run(hook, target, grace);
-        if (!handlerResult.success()) {
-            report(pod, target, hook, "FailedPreStopHook", handlerResult);
-        }
+        run(pod, "PreStopHook", hook, target, grace.plus(PRE_STOP_OVERRUN));
     }
 
-    private void report(
+    /** As upstream, the event of a failure has no details, because they may contain secrets. */
+    private ProbeOrHookResult run(
             Pod pod,
-            ProbeOrHookTarget target,
+            String name,
             LifecycleHandler hook,
-            String reason,
-            ProbeOrHookResult handlerResult) {
+            ProbeOrHookTarget target,
+            Duration timeout) {
+        var result = handlerRunner.run(hook, target, timeout);
+        if (result.outcome() == ProbeOrHookResult.Outcome.WARNING) {
+            events.warning(pod, null, "LifecycleHTTPFallback", result.message());
+        } else if (!result.success()) {
+            events.warning(pod, target.container().name(), "Failed" + name, name + " failed");
+        }
+        return result;
+    }
+
+    private static String describe(
+            Pod pod, LifecycleHandler hook, ProbeOrHookTarget target, ProbeOrHookResult result) {
+        if (hook.getExec() == null && hook.getHttpGet() == null) {
+            return "Cannot run handler: " + result.message();
+        }
         var what =
                 hook.getExec() == null
-                        ? "Http lifecycle hook"
-                        : "Exec lifecycle hook (%s)".formatted(hook.getExec().getCommand());
-        var name = target.container().name();
-        events.warning(
-                pod,
-                name,
-                reason,
-                "%s for Container \"%s\" in Pod \"%s_%s(%s)\" failed - error: %s"
-                        .formatted(
-                                what,
-                                name,
-                                pod.getMetadata().getName(),
-                                pod.getMetadata().getNamespace(),
-                                pod.getMetadata().getUid(),
-                                handlerResult.message()));
+                        ? "HTTP lifecycle hook (%s)".formatted(hook.getHttpGet().getPath())
+                        : "Exec lifecycle hook ([%s])"
+                                .formatted(String.join(" ", hook.getExec().getCommand()));
+        return "%s for Container \"%s\" in Pod \"%s\" failed - error: %s"
+                .formatted(
+                        what,
+                        target.container().name(),
+                        PodAccessors.format(pod),
+                        result.message());
     }
 }

@@ -3,8 +3,11 @@ package dev.kaptan.agent.worker;
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.device.DraManager;
 import dev.kaptan.agent.deviceplugin.DeviceManager;
+import dev.kaptan.agent.environment.EnvironmentResolver;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.reference.ConfigMapAndSecretWatcher;
 import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.ImageVolumeStore;
@@ -37,7 +40,8 @@ public record LocalPodHost(
         ImagePuller images,
         ImageVolumeStore imageVolumes,
         DraManager devices,
-        DeviceManager devicePlugins)
+        DeviceManager devicePlugins,
+        ConfigMapAndSecretWatcher watcher)
         implements PodHost {
 
     private static final int MAX_TERMINATION_MESSAGE_BYTES = 4096;
@@ -60,6 +64,12 @@ public record LocalPodHost(
     @Override
     public List<String> volumeSourceVersions(Pod pod) {
         return volumes.sourceVersions(pod);
+    }
+
+    @Override
+    public void watchReferences(Pod pod) {
+        volumes.sourceVersions(pod);
+        EnvironmentResolver.readReferences(pod, watcher.watchFor(PodAccessors.uid(pod)));
     }
 
     @Override
@@ -127,6 +137,7 @@ public record LocalPodHost(
                 directories.terminationLog(
                         container.pod().uid(), container.name(), container.attempt());
         try (var in = Files.newInputStream(file)) {
+            in.skipNBytes(Math.max(0, Files.size(file) - MAX_TERMINATION_MESSAGE_BYTES));
             return new String(in.readNBytes(MAX_TERMINATION_MESSAGE_BYTES), StandardCharsets.UTF_8);
         } catch (IOException absent) {
             return "";

@@ -4,6 +4,8 @@ import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.plan.PodActionPlanner;
+import dev.kaptan.agent.plan.PodSnapshot;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
@@ -73,9 +75,10 @@ public final class PodActionExecutor {
      * Executes one action. If it throws {@link ContainerRuntimeException}, {@link VolumeException}
      * or {@link PodConfigException}, the caller must skip the rest of the plan.
      */
-    void execute(Pod pod, PodAction podAction, PodWorkerState workerState) {
+    void execute(PodSnapshot snapshot, PodAction podAction, PodWorkerState workerState) {
+        var pod = snapshot.pod();
         switch (podAction) {
-            case PodAction.PrepareVolumes() -> prepare(pod);
+            case PodAction.PrepareVolumes() -> prepare(pod, workerState);
             case PodAction.CreateSandbox(int attempt) -> createSandbox(pod, attempt);
             case PodAction.AnnounceSandboxChange() ->
                     events.normal(
@@ -84,7 +87,7 @@ public final class PodActionExecutor {
                             "SandboxChanged",
                             "Pod sandbox changed, it will be killed and re-created.");
             case PodAction.KillContainers kill -> killer.kill(pod, kill, address(pod));
-            case PodAction.StartContainer start -> start(pod, start, workerState);
+            case PodAction.StartContainer start -> start(snapshot, start, workerState);
             case PodAction.ResizeContainer(var container) ->
                     resizes.resize(pod, container, workerState);
             case PodAction.StopSandbox(String id) -> runtime.stopSandbox(id);
@@ -109,6 +112,14 @@ public final class PodActionExecutor {
     /** Applies a shortened grace period while the Pod's containers are being stopped. */
     void shortenGracePeriod(String uid, @Nullable Pod pod) {
         killer.shortenGracePeriod(uid, pod);
+    }
+
+    /** Stops the containers of a Pod that no longer exists, by its last known spec. */
+    void killRemoved(Pod pod) {
+        for (var podAction : PodActionPlanner.planRemoved(pod, view.of(PodAccessors.uid(pod)))) {
+            killer.kill(pod, (PodAction.KillContainers) podAction, address(pod));
+            view.relist();
+        }
     }
 
     /** Executes an action for an orphaned Pod, whose API object no longer exists. */
@@ -138,9 +149,13 @@ public final class PodActionExecutor {
     }
 
     /** Sets up the Pod's volumes and devices that are not ready yet. */
-    private void prepare(Pod pod) {
+    private void prepare(Pod pod, PodWorkerState workerState) {
         try {
             runVolumeAction(pod, host::prepareVolumes);
+            workerState.wroteDownwardApi(pod);
+        } catch (VolumeException e) {
+            host.watchReferences(pod);
+            throw e;
         } catch (UncheckedIOException rejected) {
             events.warning(
                     pod,
@@ -167,9 +182,19 @@ public final class PodActionExecutor {
         devices.release(pod);
     }
 
-    /** Updates the Pod's volumes whose content comes from the API server. */
+    /**
+     * Updates the Pod's volumes whose content comes from the API server. One that fails keeps its
+     * files.
+     */
     void refreshVolumes(Pod pod) {
-        runVolumeAction(pod, host::refreshVolumes);
+        try {
+            runVolumeAction(pod, host::refreshVolumes);
+        } catch (VolumeException reported) {
+            // A missing source is watched. After any other error, the worker's retry is needed.
+            if (!(reported.getCause() instanceof PodConfigException)) {
+                throw reported;
+            }
+        }
     }
 
     /**
@@ -237,15 +262,20 @@ public final class PodActionExecutor {
         }
     }
 
-    private void start(Pod pod, PodAction.StartContainer start, PodWorkerState workerState) {
+    private void start(
+            PodSnapshot snapshot, PodAction.StartContainer start, PodWorkerState workerState) {
+        var pod = snapshot.pod();
         var name = start.container();
         var container = PodContainer.named(pod, name);
         var observed = view.of(PodAccessors.uid(pod));
         var sandbox = observed.latestSandbox();
-        if (container == null || sandbox == null) {
+        if (container == null || sandbox == null || clock.instant().isBefore(start.notBefore())) {
             return;
         }
-        recordRestart(observed, name, workerState);
+        var lastExit = snapshot.observed().lastExit(name);
+        if (lastExit != null) {
+            workerState.recordRestart(name, lastExit.finishedAt(), clock.instant());
+        }
         try {
             sandbox.ips().forEach(address -> requirePolicies(pod, name, address));
             for (var omission : host.writeManagedFiles(pod, sandbox.ips())) {
@@ -255,6 +285,9 @@ public final class PodActionExecutor {
             workerState.recordStart(name);
         } catch (ContainerStartException e) {
             workerState.recordStartFailure(name, e, clock.instant());
+            if (e.reason().equals("CreateContainerConfigError")) {
+                host.watchReferences(pod);
+            }
         } catch (UncheckedIOException rejected) { // for example on a full disk
             var why = String.valueOf(rejected.getMessage());
             events.warning(pod, name, "Failed", "Error: " + why);
@@ -290,12 +323,5 @@ public final class PodActionExecutor {
                     "CreateContainerConfigError", "unable to find target container " + desired);
         }
         return target == null ? null : target.id();
-    }
-
-    private void recordRestart(ObservedPod observed, String name, PodWorkerState workerState) {
-        var ended = observed.latest(name);
-        if (ended != null && ObservedPod.exit(ended) != null) {
-            workerState.recordRestart(ended, clock.instant());
-        }
     }
 }

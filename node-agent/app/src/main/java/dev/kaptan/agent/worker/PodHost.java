@@ -48,6 +48,12 @@ public interface PodHost {
      */
     List<String> volumeSourceVersions(Pod pod);
 
+    /**
+     * From now on, a change to a ConfigMap or Secret of the Pod's volumes or variables retries its
+     * start.
+     */
+    default void watchReferences(Pod pod) {}
+
     /** Unmounts the volumes of a terminated Pod, so that other Pods can use them. */
     void releaseVolumes(String uid);
 

@@ -4,6 +4,7 @@ import dev.kaptan.agent.admission.PodAdmitResult;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.plan.PodActionPlanner;
+import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.plan.PodPlan;
 import dev.kaptan.agent.plan.PodSnapshot;
 import dev.kaptan.agent.spec.PodAccessors;
@@ -41,9 +42,6 @@ final class PodWorker implements Runnable {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
-    /** How often ServiceAccount token and downward API volumes are refreshed. */
-    private static final Duration VOLUME_REFRESH = Duration.ofMinutes(1);
-
     /** How often to recheck a deferred resize, a failed cgroup update or a failed pull. */
     private static final Duration RECHECK = Duration.ofSeconds(10);
 
@@ -57,11 +55,19 @@ final class PodWorker implements Runnable {
 
     private final String uid;
     private final PodWorkerContext context;
+    private final Set<String> waitingForCapacity;
+    private final PodStatusWriter statusWriter;
     private final PodWorkerState workerState = new PodWorkerState();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
     private final Instant firstSeen;
     private boolean hasRun;
+    private boolean deadlineReported;
+    private @Nullable Pod lastKnown;
+
+    /** When the current sync's plan needs the next one, even if this one fails. */
+    private Instant planned = Instant.MAX;
+
     private boolean wake = true;
 
     /** The time of the next sync while the worker waits for it; null while it works. */
@@ -71,7 +77,12 @@ final class PodWorker implements Runnable {
     private Duration retry = FIRST_RETRY;
     private volatile boolean finished;
 
-    PodWorker(String uid, PodWorkerContext context) {
+    /**
+     * @param waitingForCapacity holds the Pod's UID while its resize is deferred
+     */
+    PodWorker(String uid, PodWorkerContext context, Set<String> waitingForCapacity) {
+        this.waitingForCapacity = waitingForCapacity;
+        this.statusWriter = new PodStatusWriter(context);
         this.uid = uid;
         this.context = context;
         this.firstSeen = context.clock().instant();
@@ -86,6 +97,12 @@ final class PodWorker implements Runnable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Requests a sync, and writes the new result at once if the worker is busy. May block. */
+    void onProbeResult() {
+        wake();
+        statusWriter.writeProbeResults();
     }
 
     /** Requests a sync that retries containers whose ConfigMaps or Secrets were missing. */
@@ -147,10 +164,10 @@ final class PodWorker implements Runnable {
     /** Syncs the Pod and returns when the next sync is due. */
     private Instant sync() {
         finished = false;
-
+        planned = Instant.MAX;
         try {
             var pod = context.pods().pod(uid);
-            var nextSync = pod == null ? syncOrphan() : sync(workerState.newest(pod));
+            var nextSync = pod == null ? syncOrphan() : sync(statusWriter.newest(pod));
             retry = FIRST_RETRY;
             return nextSync;
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
@@ -170,12 +187,16 @@ final class PodWorker implements Runnable {
             LOG.debug("pod {}", uid, e);
             var nextSync = context.clock().instant().plus(retry);
             retry = Backoff.doubled(retry, MAX_RETRY);
-            return nextSync;
+            return earlier(nextSync, planned);
         }
     }
 
     private Instant syncOrphan() {
         context.prober().stop(uid);
+        waitingForCapacity.remove(uid);
+        if (lastKnown != null) {
+            context.steps().killRemoved(lastKnown);
+        }
         for (var podAction : PodActionPlanner.planOrphan(context.runtime().of(uid))) {
             context.steps().executeForOrphan(uid, podAction);
         }
@@ -189,6 +210,7 @@ final class PodWorker implements Runnable {
     }
 
     private Instant sync(Pod pod) {
+        lastKnown = pod;
         if (PodAccessors.isDeleted(pod) || PodAccessors.isTerminal(pod)) {
             return syncAdmitted(pod);
         }
@@ -201,21 +223,25 @@ final class PodWorker implements Runnable {
 
     private Instant syncAdmitted(Pod pod) {
         var view = takeSnapshot(pod);
+        if (!(view.lifetime() instanceof PodLifecycleState.Active)) {
+            context.prober().stopLivenessAndStartup(uid);
+        }
         context.resizes().reportCompletion(view, workerState);
         var plan = PodActionPlanner.plan(view);
-        updateStatus(pod, view, plan);
+        planned = plan.nextSync();
+        var input = updateStatus(pod, view, plan);
         recordBackoffEvents(pod, plan);
+        recordDeadlineEvent(view);
         if (plan.steps().isEmpty()) {
             boolean ended = PodAccessors.isTerminal(pod) && view.observed().running().isEmpty();
             if (ended) {
                 context.steps().release(pod);
             }
-            var nextSync =
-                    earlier(earlier(plan.nextSync(), refreshVolumes(pod, view)), retryTime(view));
+            var nextSync = earlier(earlier(plan.nextSync(), refreshVolumes(view)), retryTime(view));
             finished = ended && nextSync.equals(Instant.MAX);
             return nextSync;
         }
-        return context.trace().trace(traced(pod), "syncPod", () -> execute(pod, view, plan));
+        return context.trace().trace(traced(pod), "syncPod", () -> execute(pod, input));
     }
 
     private TracedPod traced(Pod pod) {
@@ -227,12 +253,13 @@ final class PodWorker implements Runnable {
         return new TracedPod(metadata.getNamespace(), metadata.getName(), uid, settled);
     }
 
-    private Instant execute(Pod pod, PodSnapshot view, PodPlan plan) {
-        for (var podAction : plan.steps()) {
+    private Instant execute(Pod pod, PodStatusInput input) {
+        for (var podAction : input.plan().steps()) {
             if (podAction instanceof PodAction.DeletePodObject) {
                 return delete(pod);
             }
-            context.steps().execute(view.pod(), podAction, workerState);
+            statusWriter.whileExecuting(
+                    input, () -> context.steps().execute(input.view(), podAction, workerState));
         }
         context.runtime().relist();
         return context.clock().instant();
@@ -242,11 +269,13 @@ final class PodWorker implements Runnable {
         var reason = rejected.reason();
         var why = rejected.message();
         context.events().warning(pod, null, reason, why);
-        workerState.setWritten(
-                context.api().updateStatus(pod, PodStatusGenerator.rejected(pod, reason, why)));
+        boolean written =
+                statusWriter.write(
+                        pod,
+                        PodStatusGenerator.rejected(pod, reason, why, context.clock().instant()));
         // Sync again at once if the status was written. Otherwise wait, for example for a static
         // Pod that has no mirror Pod yet.
-        return context.clock().instant().plus(workerState.hasWritten() ? Duration.ZERO : MAX_RETRY);
+        return context.clock().instant().plus(written ? Duration.ZERO : MAX_RETRY);
     }
 
     /**
@@ -273,8 +302,21 @@ final class PodWorker implements Runnable {
         }
     }
 
+    private void recordDeadlineEvent(PodSnapshot view) {
+        if (view.lifetime() instanceof PodLifecycleState.DeadlineExceeded && !deadlineReported) {
+            deadlineReported = true;
+            context.events()
+                    .normal(
+                            view.pod(),
+                            null,
+                            "DeadlineExceeded",
+                            PodStatusGenerator.DEADLINE_MESSAGE);
+        }
+    }
+
     /** Refreshes API-backed volumes while the Pod runs; returns when the next refresh is due. */
-    private Instant refreshVolumes(Pod pod, PodSnapshot view) {
+    private Instant refreshVolumes(PodSnapshot view) {
+        var pod = view.pod();
         if (view.observed().running().isEmpty() || !context.steps().volumesNeedRefresh(pod)) {
             return Instant.MAX;
         }
@@ -282,17 +324,21 @@ final class PodWorker implements Runnable {
         if (workerState.volumesRefreshed().equals(Instant.MIN)) {
             workerState.refreshedVolumes(now, List.of());
         }
-        refreshOldVolumes(pod, now);
-        return workerState.volumesRefreshed().plus(VOLUME_REFRESH);
-    }
-
-    private void refreshOldVolumes(Pod pod, Instant now) {
         var sources = context.steps().volumeSources(pod, workerState);
-        boolean due = !now.isBefore(workerState.volumesRefreshed().plus(VOLUME_REFRESH));
-        if (due || !sources.equals(workerState.volumeSources())) {
+        if (workerState.downwardApiInputsDiffer(pod)
+                || !sources.equals(workerState.volumeSources())
+                || !now.isBefore(nextVolumeRefresh())) {
             context.steps().refreshVolumes(pod);
             workerState.refreshedVolumes(now, sources);
+            workerState.wroteDownwardApi(pod);
         }
+        return nextVolumeRefresh();
+    }
+
+    private Instant nextVolumeRefresh() {
+        return context.syncFrequency().isZero()
+                ? Instant.MAX
+                : workerState.volumesRefreshed().plus(context.syncFrequency());
     }
 
     private static Instant earlier(Instant one, Instant other) {
@@ -320,6 +366,11 @@ final class PodWorker implements Runnable {
         var sized = context.resizes().allocate(pod, observed, workerState);
         workerState.resetBackoffOfChangedContainers(sized);
         context.steps().revisitFailedPulls(pod, workerState);
+        if ("Deferred".equals(workerState.resizing().pendingReason())) {
+            waitingForCapacity.add(uid);
+        } else {
+            waitingForCapacity.remove(uid);
+        }
         return new PodSnapshot(
                 sized,
                 observed,
@@ -332,33 +383,31 @@ final class PodWorker implements Runnable {
     }
 
     private void probe(Pod pod, ObservedPod observed) {
-        if (PodAccessors.isDeleted(pod)) {
-            context.prober().stop(uid);
-            return;
-        }
+
         var address =
                 PodAccessors.address(pod, observed.latestSandbox(), context.hostIps().getFirst());
         context.prober().syncWorkers(pod, observed, address);
     }
 
-    private void updateStatus(Pod pod, PodSnapshot view, PodPlan plan) {
-        var status =
-                PodStatusGenerator.of(
-                        new PodStatusInput(
-                                view,
-                                plan,
-                                workerState.messages(),
-                                context.hostIps(),
-                                context.runtime().runtimeName()));
+    private PodStatusInput updateStatus(Pod pod, PodSnapshot view, PodPlan plan) {
+        var input =
+                new PodStatusInput(
+                        view,
+                        plan,
+                        workerState.messages(),
+                        context.hostIps(),
+                        context.runtime().runtimeName());
+        var status = PodStatusGenerator.of(input);
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
             // Release the devices first: once the Pod is reported as terminated, other Pods may get
             // them.
             context.steps().releaseDevices(pod);
         }
         if (PodStatusGenerator.differs(pod.getStatus(), status)) {
-            workerState.setWritten(context.api().updateStatus(pod, status));
+            statusWriter.write(pod, status);
             recordStartLatency(pod, status);
         }
+        return input;
     }
 
     /** Records the Pod's start latency once, unless it was running before this agent started. */

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
  * The dependencies shared by all Pod workers.
  *
  * @param onPodStarted receives each Pod's startup latency, measured from when it was first seen
+ * @param syncFrequency how often volumes are refreshed without a change, which renews their tokens;
+ *     zero for never
  * @param hostIps the node's address in each IP family, the primary one first
  */
 public record PodWorkerContext(
@@ -27,5 +29,6 @@ public record PodWorkerContext(
         NodeEvictionState evictionState,
         PodTracer trace,
         Consumer<Duration> onPodStarted,
+        Duration syncFrequency,
         List<String> hostIps,
         InstantSource clock) {}

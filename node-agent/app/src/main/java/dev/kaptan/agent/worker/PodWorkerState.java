@@ -1,12 +1,10 @@
 package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.plan.ContainerStartFailure;
-import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.ResizeState;
 import dev.kaptan.agent.plan.RestartBackoff;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.ResizableResources;
-import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -31,8 +29,9 @@ final class PodWorkerState {
     private Map<String, String> messages = Map.of();
     private Instant volumesRefreshed = Instant.MIN;
     private List<String> volumeSources = List.of();
+    private List<Object> downwardApiInputs = List.of();
     private Set<String> announced = Set.of();
-    private @Nullable Pod written;
+
     private ResizeState resizing = ResizeState.NONE;
     private boolean resizeInProgress;
     private boolean cgroupFailed;
@@ -60,24 +59,31 @@ final class PodWorkerState {
         volumeSources = sources;
     }
 
+    void wroteDownwardApi(Pod pod) {
+        downwardApiInputs = downwardApiInputs(pod);
+    }
+
+    /**
+     * Returns whether anything that downward API files can show has changed since they were
+     * written.
+     */
+    boolean downwardApiInputsDiffer(Pod pod) {
+        return !downwardApiInputs.equals(downwardApiInputs(pod));
+    }
+
+    private static List<Object> downwardApiInputs(Pod pod) {
+        return List.of(
+                pod.getMetadata().getLabels(),
+                pod.getMetadata().getAnnotations(),
+                PodContainer.all(pod).stream().map(ResizableResources::of).toList());
+    }
+
     /** Stores the current event messages and returns those that are new since the last call. */
     Set<String> newlyAnnounced(Set<String> current) {
         var fresh = new HashSet<>(current);
         fresh.removeAll(announced);
         announced = current;
         return fresh;
-    }
-
-    /**
-     * Returns the newer of the cached Pod and the last one this worker wrote: the informer lags,
-     * and a status based on a stale Pod would revert the last write.
-     */
-    Pod newest(Pod cached) {
-        return written != null && version(written) > version(cached) ? written : cached;
-    }
-
-    private static long version(Pod pod) {
-        return Long.parseLong(pod.getMetadata().getResourceVersion());
     }
 
     ResizeState resizing() {
@@ -128,15 +134,6 @@ final class PodWorkerState {
         return changed;
     }
 
-    /** Returns whether the last status update reached an existing Pod object. */
-    boolean hasWritten() {
-        return written != null;
-    }
-
-    void setWritten(@Nullable Pod pod) {
-        written = pod;
-    }
-
     Map<String, RestartBackoff> backOffs() {
         return backOffs;
     }
@@ -146,10 +143,8 @@ final class PodWorkerState {
     }
 
     /** Records a container restart, which increases its next backoff. */
-    void recordRestart(Container ended, Instant now) {
-        var exit = ObservedPod.exit(ended);
-        var failedAt = exit == null ? now : exit.finishedAt();
-        backOffs.compute(ended.name(), (name, old) -> RestartBackoff.next(old, failedAt, now));
+    void recordRestart(String container, Instant lastExit, Instant now) {
+        backOffs.compute(container, (name, old) -> RestartBackoff.next(old, lastExit, now));
     }
 
     /**

@@ -2,6 +2,10 @@ package dev.kaptan.agent.worker;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -10,6 +14,7 @@ public final class PodWorkers implements AutoCloseable {
     private final PodWorkerContext context;
     private final ExecutorService threads;
     private final Map<String, PodWorker> workers = new HashMap<>();
+    private final Set<String> waitingForCapacity = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
 
     public PodWorkers(PodWorkerContext context, ExecutorService threads) {
@@ -17,7 +22,10 @@ public final class PodWorkers implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** Wakes the worker of a Pod, starting one if necessary. Does nothing after shutdown. */
+    /**
+     * Wakes the worker of a Pod, starting one if necessary, and those whose resize may now fit.
+     * Does nothing after shutdown.
+     */
     public void wake(String uid) {
         if (threads.isShutdown()) {
             return; // watches may still deliver events shortly after the workers stop
@@ -31,6 +39,10 @@ public final class PodWorkers implements AutoCloseable {
             } else if (worker != null) {
                 worker.wake();
             }
+            waitingForCapacity.stream()
+                    .map(workers::get)
+                    .filter(Objects::nonNull)
+                    .forEach(PodWorker::wake);
         } finally {
             lock.unlock();
         }
@@ -43,7 +55,7 @@ public final class PodWorkers implements AutoCloseable {
      * @return whether the worker was woken
      */
     public boolean resync(String uid) {
-        if (isFinished(uid)) {
+        if (worker(uid).filter(PodWorker::isFinished).isPresent()) {
             return false;
         }
         wake(uid);
@@ -52,15 +64,11 @@ public final class PodWorkers implements AutoCloseable {
 
     /** Retries a Pod's containers that wait for a ConfigMap or Secret, ignoring their backoff. */
     public void retryConfigErrors(String uid) {
-        lock.lock();
-        try {
-            var worker = workers.get(uid);
-            if (worker != null) {
-                worker.retryConfigErrors();
-            }
-        } finally {
-            lock.unlock();
-        }
+        worker(uid).ifPresent(PodWorker::retryConfigErrors);
+    }
+
+    void onProbeResult(String uid) {
+        worker(uid).ifPresent(PodWorker::onProbeResult);
     }
 
     /** Returns whether every worker is waiting for a change or for a future time. */
@@ -73,18 +81,17 @@ public final class PodWorkers implements AutoCloseable {
         }
     }
 
-    private boolean isFinished(String uid) {
+    private Optional<PodWorker> worker(String uid) {
         lock.lock();
         try {
-            var worker = workers.get(uid);
-            return worker != null && worker.isFinished();
+            return Optional.ofNullable(workers.get(uid));
         } finally {
             lock.unlock();
         }
     }
 
     private void start(String uid) {
-        var worker = new PodWorker(uid, context);
+        var worker = new PodWorker(uid, context, waitingForCapacity);
         workers.put(uid, worker);
         threads.execute(() -> {
             worker.run();

@@ -27,7 +27,7 @@ public final class ProbeResultListener implements ProbeManager.ProbeListener {
     public void changed(Pod pod) {
         var awake = workers;
         if (awake != null) {
-            awake.wake(pod.getMetadata().getUid());
+            awake.onProbeResult(pod.getMetadata().getUid());
         }
     }
 

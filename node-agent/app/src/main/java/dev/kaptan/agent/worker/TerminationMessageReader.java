@@ -67,7 +67,7 @@ public final class TerminationMessageReader {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        var text = log.toString(StandardCharsets.UTF_8);
-        return text.substring(Math.max(0, text.length() - MAX_LOG_BYTES));
+        int length = Math.min(log.size(), MAX_LOG_BYTES);
+        return new String(log.toByteArray(), log.size() - length, length, StandardCharsets.UTF_8);
     }
 }

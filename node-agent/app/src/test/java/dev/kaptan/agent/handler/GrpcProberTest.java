@@ -97,21 +97,20 @@ class GrpcProberTest {
 
     private static ProbeOrHookResult probe(int port, String service, Duration timeout) {
         var action = new GRPCActionBuilder().withPort(port).withService(service).build();
-        return GrpcProber.run(action, "127.0.0.1", timeout);
+        return GrpcProber.run(action, "127.0.0.1", "kube-probe/1.37", timeout);
     }
 
     @Test
     void reportsTheServingStatus() {
         assertThat(probe(server.getPort(), null, LONG_TIMEOUT))
-                .isEqualTo(new ProbeOrHookResult(true, "service healthy"));
+                .isEqualTo(ProbeOrHookResult.success("service healthy"));
         assertThat(probe(server.getPort(), "draining", LONG_TIMEOUT))
                 .isEqualTo(
-                        new ProbeOrHookResult(
-                                false, "service unhealthy (responded with \"NOT_SERVING\")"));
+                        ProbeOrHookResult.failure(
+                                "service unhealthy (responded with \"NOT_SERVING\")"));
         assertThat(probe(server.getPort(), "other", LONG_TIMEOUT))
                 .isEqualTo(
-                        new ProbeOrHookResult(
-                                false,
+                        ProbeOrHookResult.failure(
                                 "error: health rpc probe failed: rpc error: code = NotFound"
                                         + " desc = unknown service"));
     }

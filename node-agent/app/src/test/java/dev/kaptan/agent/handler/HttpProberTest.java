@@ -82,7 +82,11 @@ class HttpProberTest {
     private static ProbeOrHookResult check(HTTPGetAction get, int port, Duration timeout) {
         get.setPort(new IntOrString(port));
         var container = PodContainer.mainContainers(pod("Always", container("a"))).getFirst();
-        return HttpProber.run(get, new ProbeOrHookTarget(container, "id", "127.0.0.1"), timeout);
+        return HttpProber.probe(
+                get,
+                new ProbeOrHookTarget(container, "id", "127.0.0.1"),
+                "kube-probe/1.37",
+                timeout);
     }
 
     private ProbeOrHookResult check(String path) {

@@ -11,10 +11,10 @@ import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.client.workqueue.FakeClock;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
-import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
@@ -23,10 +23,10 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 
 class ProbeManagerTest {
 
@@ -41,9 +41,18 @@ class ProbeManagerTest {
         public void warning(Pod pod, String container, String message) {}
     }
 
+    private final FakeClock timers = new FakeClock();
     private final InMemoryContainerRuntime runtime =
             new InMemoryContainerRuntime(
-                    Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+                    timers.withZone(ZoneOffset.UTC), spec -> SimulatedBehavior.runsForever());
+
+    private final ProbeManager probes =
+            new ProbeManager(
+                    new ProbeOrHookRunner(runtime, timers, () -> 37),
+                    new SilentListener(),
+                    Runnable::run,
+                    timers,
+                    timers);
 
     private ObservedPod start(Pod pod) {
         runtime.withImage("busybox:1.36").updatePodCidr(List.of("10.244.0.0/24"));
@@ -70,29 +79,19 @@ class ProbeManagerTest {
                         .build();
         var container = TestPods.container("app");
         container.setReadinessProbe(hourly);
-        container.setStartupProbe(new ProbeBuilder(hourly).withInitialDelaySeconds(1).build());
+        container.setStartupProbe(new ProbeBuilder(hourly).withPeriodSeconds(10).build());
         var pod = TestPods.pod("Always", container);
+        probes.syncWorkers(pod, ObservedPod.EMPTY, null);
+        timers.advance(Duration.ofSeconds(2));
         var observed = start(pod);
+        probes.syncWorkers(pod, observed, "10.244.0.2");
 
-        try (var threads = Executors.newCachedThreadPool()) {
-            var probes =
-                    new ProbeManager(
-                            new ProbeOrHookRunner(runtime),
-                            new SilentListener(),
-                            threads,
-                            Clock.systemUTC());
-            try {
-                probes.syncWorkers(pod, observed, "10.244.0.2");
-
-                Polling.await("readiness")
-                        .until(() ->
-                                probes.health(observed).values().stream()
-                                        .allMatch(results ->
-                                                results.readiness() == ProbeResult.SUCCESS));
-            } finally {
-                probes.stop(pod.getMetadata().getUid());
-            }
-        }
+        timers.advance(Duration.ofSeconds(7));
+        assertThat(probes.health(observed).values()).containsExactly(ProbeResults.UNPROBED);
+        timers.advance(Duration.ofSeconds(1));
+        assertThat(probes.health(observed).values())
+                .extracting(ProbeResults::readiness)
+                .containsExactly(ProbeResult.SUCCESS);
     }
 
     @Test
@@ -129,17 +128,9 @@ class ProbeManagerTest {
                         .withReady(true)
                         .endContainerStatus()
                         .build());
-        try (var threads = Executors.newCachedThreadPool()) {
-            var probes =
-                    new ProbeManager(
-                            new ProbeOrHookRunner(runtime),
-                            new SilentListener(),
-                            threads,
-                            Clock.systemUTC());
-            probes.syncWorkers(pod, observed, "10.244.0.2");
-            var results = probes.health(observed).values().iterator().next();
-            probes.stop(pod.getMetadata().getUid());
-            return results;
-        }
+        probes.syncWorkers(pod, observed, "10.244.0.2");
+        var results = probes.health(observed).values().iterator().next();
+        probes.stop(pod.getMetadata().getUid());
+        return results;
     }
 }

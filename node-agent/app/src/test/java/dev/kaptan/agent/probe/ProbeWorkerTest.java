@@ -1,9 +1,15 @@
 package dev.kaptan.agent.probe;
 
+import static dev.kaptan.agent.handler.ProbeOrHookResult.Outcome.ERROR;
+import static dev.kaptan.agent.handler.ProbeOrHookResult.Outcome.FAILURE;
+import static dev.kaptan.agent.handler.ProbeOrHookResult.Outcome.SUCCESS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.handler.ProbeOrHookResult;
+import dev.kaptan.agent.handler.ProbeOrHookResult.Outcome;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
+import dev.kaptan.client.workqueue.FakeClock;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,64 +17,100 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 
 class ProbeWorkerTest {
-    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Duration PERIOD = Duration.ofSeconds(10);
 
-    private Instant now = START;
-    private final List<Duration> pauses = new ArrayList<>();
-    private final List<ProbeResult> verdicts = new ArrayList<>();
-    private final List<String> failures = new ArrayList<>();
+    private final FakeClock clock = new FakeClock();
+    private final Instant start = clock.instant();
+    private final List<Long> startSeconds = new ArrayList<>();
+    private final List<ProbeResult> results = new ArrayList<>();
+    private final List<Outcome> problems = new ArrayList<>();
 
-    private void run(ProbeSchedule times, Boolean... results) {
-        Deque<Boolean> left = new ArrayDeque<>(List.of(results));
-        new ProbeWorker(
-                        times,
+    /** Starts a worker whose probes each take the given time, and have the outcomes in turn. */
+    private ProbeWorker start(int successes, int failures, Duration each, Outcome... outcomes) {
+        var left = new ArrayDeque<>(List.of(outcomes));
+        var worker =
+                new ProbeWorker(
+                        new ProbeSchedule(
+                                Duration.ZERO, PERIOD, Duration.ofMinutes(1), successes, failures),
+                        () -> !left.isEmpty(),
                         () -> new ProbeOrHookResult(left.poll(), "said"),
-                        () -> true,
-                        verdicts::add,
-                        failure -> failures.add(failure.message()),
-                        START,
-                        () -> now,
-                        pause -> {
-                            pauses.add(pause);
-                            now = now.plus(pause);
-                            if (left.isEmpty()) {
-                                throw new InterruptedException();
-                            }
+                        problem -> problems.add(problem.outcome()),
+                        results::add,
+                        probe -> {
+                            startSeconds.add(Duration.between(start, clock.instant()).toSeconds());
+                            clock.after(each, probe);
                         },
-                        pauses::add)
-                .run();
-        Thread.interrupted(); // clears the interrupt that stopped the worker
-    }
-
-    private static ProbeSchedule times(int successes, int failures) {
-        return new ProbeSchedule(
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(2),
-                Duration.ofSeconds(1),
-                successes,
-                failures);
+                        clock);
+        worker.tickAfter(Duration.ofSeconds(5));
+        return worker;
     }
 
     @Test
-    void waitsTheInitialDelayOnceAndThePeriodEachTime() {
-        run(times(1, 3), true, true);
-        assertThat(pauses)
-                .containsExactly(
-                        Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ofSeconds(2));
-        assertThat(verdicts).containsExactly(ProbeResult.SUCCESS);
+    void countsThePeriodFromTheStartOfAProbe() {
+        start(1, 3, Duration.ofSeconds(4), SUCCESS, SUCCESS, SUCCESS);
+        clock.advance(Duration.ofMinutes(5));
+        assertThat(startSeconds).containsExactly(5L, 15L, 25L);
+    }
+
+    @Test
+    void startsOneProbeAtOnceAfterOneThatTookSeveralPeriods() {
+        start(1, 3, Duration.ofSeconds(25), SUCCESS, SUCCESS, SUCCESS);
+        clock.advance(Duration.ofMinutes(5));
+        assertThat(startSeconds).containsExactly(5L, 30L, 55L);
+    }
+
+    @Test
+    void dropsTheEarlierTicksWhenItGetsNewOnes() {
+        start(1, 3, Duration.ZERO, SUCCESS, SUCCESS).tickAfter(Duration.ofSeconds(2));
+        clock.advance(Duration.ofMinutes(5));
+        assertThat(startSeconds).containsExactly(2L, 12L);
     }
 
     @Test
     void changesItsResultWhenTheThresholdIsReached() {
-        run(times(2, 3), true, true, false, false, true, false, false, false, true, true);
-        assertThat(verdicts)
+        start(
+                2,
+                3,
+                Duration.ZERO,
+                SUCCESS,
+                SUCCESS,
+                FAILURE,
+                FAILURE,
+                SUCCESS,
+                FAILURE,
+                FAILURE,
+                FAILURE,
+                SUCCESS,
+                SUCCESS);
+        clock.advance(Duration.ofMinutes(5));
+        assertThat(results)
                 .containsExactly(ProbeResult.SUCCESS, ProbeResult.FAILURE, ProbeResult.SUCCESS);
-        assertThat(failures).hasSize(5).containsOnly("said");
+        assertThat(problems).hasSize(5).containsOnly(FAILURE);
+    }
+
+    @Test
+    void reportsAnErrorButNeitherCountsItNorEndsAStreak() {
+        start(1, 2, Duration.ZERO, FAILURE, ERROR, ERROR, FAILURE);
+        clock.advance(Duration.ofSeconds(30));
+        assertThat(results).isEmpty();
+        clock.advance(PERIOD);
+        assertThat(results).containsExactly(ProbeResult.FAILURE);
+        assertThat(problems).containsExactly(FAILURE, ERROR, ERROR, FAILURE);
+    }
+
+    @Test
+    void discardsTheProbeThatRunsWhenItIsStopped() {
+        var worker = start(1, 1, Duration.ofSeconds(4), FAILURE, FAILURE);
+        clock.advance(Duration.ofSeconds(6));
+        worker.stop();
+        clock.advance(Duration.ofMinutes(5));
+        assertThat(startSeconds).hasSize(1);
+        assertThat(problems).isEmpty();
+        assertThat(results).isEmpty();
     }
 
     @Test

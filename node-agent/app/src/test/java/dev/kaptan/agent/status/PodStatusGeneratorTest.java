@@ -133,12 +133,24 @@ class PodStatusGeneratorTest {
     }
 
     @Test
-    void aCrashLoopShowsTheBackoffAndTheLastTermination() {
+    void aCrashLoopShowsTheExitAndThenTheBackoff() {
         var podRuntime = new FakePodRuntime(pod("Always", container("app"))).sandbox(0, true);
         podRuntime.exited("app", 1, 7, FakePodRuntime.NOW.minusSeconds(1));
         podRuntime.backOffs.put(
                 "app",
                 new RestartBackoff(Duration.ofSeconds(160), FakePodRuntime.NOW.minusSeconds(2)));
+        podRuntime.pod.setStatus(status(podRuntime));
+        assertThat(
+                        podRuntime
+                                .pod
+                                .getStatus()
+                                .getContainerStatuses()
+                                .getFirst()
+                                .getState()
+                                .getTerminated()
+                                .getExitCode())
+                .isEqualTo(7);
+
         var status = status(podRuntime);
         assertThat(status.getPhase()).isEqualTo("Running");
         var container = status.getContainerStatuses().getFirst();
@@ -192,7 +204,7 @@ class PodStatusGeneratorTest {
     @Test
     void aRejectedPodHasNoContainerStatuses() {
         var pod = pod("Always", container("a"));
-        var rejected = PodStatusGenerator.rejected(pod, "OutOfcpu", "full");
+        var rejected = PodStatusGenerator.rejected(pod, "OutOfcpu", "full", FakePodRuntime.NOW);
         pod.setStatus(rejected);
         assertThat(status(new FakePodRuntime(pod))).isEqualTo(rejected);
     }
@@ -278,6 +290,7 @@ class PodStatusGeneratorTest {
                         .exited("a", 0, 1)
                         .exited("a", 1, 2);
         podRuntime.backOffs.put("a", new RestartBackoff(Duration.ofMinutes(1), FakePodRuntime.NOW));
+        podRuntime.pod.setStatus(status(podRuntime)); // shows the exit
         podRuntime.pod.setStatus(status(podRuntime));
         var waiting = podRuntime.pod.getStatus().getContainerStatuses().getFirst();
         assertThat(waiting.getContainerID()).startsWith("containerd://a-1");

@@ -81,6 +81,7 @@ public final class AgentUnderTest implements AutoCloseable {
         var args = new ArrayList<String>();
         args.add("--kaptan.client.master=" + api.url());
         args.add("--kaptan.agent.node-name=" + NODE);
+        args.add("--kaptan.agent.sync-frequency=0"); // no change may wait for a periodic sync
         args.add("--kaptan.agent.data-dir=" + directory);
         args.add("--kaptan.agent.listen=127.0.0.1:" + port);
         args.add("--kaptan.agent.tls.certificate=" + pki.file("server.crt"));

@@ -138,8 +138,11 @@ public final class FakePodRuntime {
             case PodAction.CreateSandbox(int attempt) -> sandbox(attempt, true);
             case PodAction.KillContainers(var targets) ->
                     targets.forEach(target -> end(target.container().id()));
-            case PodAction.StartContainer(String name, int attempt, int round) ->
+            case PodAction.StartContainer(String name, int attempt, int round, var notBefore) -> {
+                if (!NOW.isBefore(notBefore)) {
                     start(name, attempt, round);
+                }
+            }
             case PodAction.ResizeContainer(Container container) -> resize(container);
             case PodAction.StopSandbox(String id) ->
                     sandboxes.replaceAll(s -> s.id().equals(id) ? stopped(s) : s);

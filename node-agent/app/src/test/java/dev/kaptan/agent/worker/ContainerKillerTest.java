@@ -13,6 +13,7 @@ import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.plan.PodActionPlanner;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.client.workqueue.DelayScheduler;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.testing.Polling;
@@ -36,12 +37,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 
 @Timeout(60)
 class ContainerKillerTest {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ScheduledExecutorService timerThread = DelayScheduler.timerThread("test");
+    private final DelayScheduler timers = DelayScheduler.over(timerThread);
     private final List<String> happened = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, CountDownLatch> stopping = new ConcurrentHashMap<>();
     private final AtomicReference<Pod> now = new AtomicReference<>();
@@ -49,9 +53,11 @@ class ContainerKillerTest {
             new ContainerKiller(
                     uid -> now.get(),
                     runtime(),
-                    new LifecycleHookRunner(new ProbeOrHookRunner(runtime()), events()),
+                    new LifecycleHookRunner(
+                            new ProbeOrHookRunner(runtime(), timers, () -> 37), events()),
                     events(),
                     threads,
+                    timers,
                     InstantSource.system());
 
     /** Containers exit when {@link #allowExit} is called or their grace period is used up. */
@@ -111,6 +117,7 @@ class ContainerKillerTest {
     @AfterEach
     void stopThreads() {
         threads.shutdownNow();
+        timerThread.shutdownNow();
     }
 
     private static Container hooked(Container container) {
@@ -173,7 +180,13 @@ class ContainerKillerTest {
     void signalsAllContainersWhenTheGracePeriodExpires() throws Exception {
         kill(terminatingPod(0)).join();
         assertThat(happened)
-                .containsExactlyInAnyOrder("signal main", "signal first", "signal second");
+                .containsExactlyInAnyOrder(
+                        "hook main",
+                        "hook first",
+                        "hook second",
+                        "signal main",
+                        "signal first",
+                        "signal second");
     }
 
     @Test

@@ -14,10 +14,9 @@ class PodWorkerStateTest {
         "CreateContainerConfigError,10",
         "ErrImageNeverPull,10",
         "NetworkPolicyNotEnforced,10",
-        "ErrImagePull,80",
-        "RunContainerError,80"
+        "ErrImagePull,80"
     })
-    void backsOffOnlyFromPullsAndFailedRuns(String reason, int seconds) {
+    void backsOffOnlyFromPulls(String reason, int seconds) {
         var state = new PodWorkerState();
 
         for (int i = 0; i < 4; i++) {

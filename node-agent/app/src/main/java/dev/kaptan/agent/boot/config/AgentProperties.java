@@ -10,6 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -62,6 +63,8 @@ import java.util.Map;
  * @param reservedMemory memory that the Pods of a host leave to Kaptan, the engine and the system,
  *     such as {@code 2GB}; defaults to 1 GiB, or a quarter of the host's memory if that is less
  * @param podPidsLimit maximum number of processes and threads in a Pod; 0 for no limit
+ * @param syncFrequency how often each Pod is synced although nothing has changed, which also renews
+ *     the tokens in its volumes; 0 for never, to test that no change waits for it
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
@@ -93,7 +96,8 @@ public record AgentProperties(
         @Nullable Path toolsDir,
         @Nullable String imageSource,
         @Nullable DataSize reservedMemory,
-        @DefaultValue("4096") long podPidsLimit) {
+        @DefaultValue("4096") long podPidsLimit,
+        @DefaultValue("1m") Duration syncFrequency) {
 
     private static final String UNIX = "unix://";
 
@@ -138,6 +142,7 @@ public record AgentProperties(
                 "a size, such as 2GB");
 
         require("pod-pids-limit", podPidsLimit >= 0, "a positive number, or 0 for no limit");
+        require("sync-frequency", !syncFrequency.isNegative(), "a duration, such as 1m");
         require("max-pods", maxPods > 0, "a positive number");
         require("nodes-on-engine", nodesOnEngine > 0, "a positive number");
         require(

@@ -1,0 +1,112 @@
+package dev.kaptan.agent.worker;
+
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.status.PodStatusGenerator;
+import dev.kaptan.agent.status.PodStatusInput;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Writes one Pod's status. Its worker does so in each sync. While the worker waits for a hook or a
+ * grace period, probes still change the readiness of the containers that it last saw. Thread-safe.
+ */
+final class PodStatusWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(PodStatusWriter.class);
+
+    private final PodWorkerContext context;
+
+    /** Held during a write, so that an earlier status cannot overtake a later one. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private volatile @Nullable Pod written;
+
+    /** What the last status was generated from, while the worker executes the plan; or null. */
+    private @Nullable PodStatusInput executing;
+
+    PodStatusWriter(PodWorkerContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Returns the newer of the cached Pod and the last one written: the informer lags, and a status
+     * based on a stale Pod would revert the last write.
+     */
+    Pod newest(Pod cached) {
+        var last = written;
+        return last != null && version(last) > version(cached) ? last : cached;
+    }
+
+    private static long version(Pod pod) {
+        return Long.parseLong(pod.getMetadata().getResourceVersion());
+    }
+
+    /** Returns whether the status reached an existing Pod object. */
+    boolean write(Pod pod, PodStatus status) {
+        written = context.api().updateStatus(pod, status);
+        return written != null;
+    }
+
+    /** Runs an action of the worker, during which {@link #writeProbeResults} has an effect. */
+    void whileExecuting(PodStatusInput input, Runnable action) {
+        setExecuting(input);
+        try {
+            action.run();
+        } finally {
+            setExecuting(null);
+        }
+    }
+
+    private void setExecuting(@Nullable PodStatusInput input) {
+        lock.lock();
+        try {
+            executing = input;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Writes the current probe results, unless the worker is free to do that itself. */
+    void writeProbeResults() {
+        lock.lock();
+        try {
+            var input = executing;
+            var cached =
+                    input == null ? null : context.pods().pod(PodAccessors.uid(input.view().pod()));
+            if (input != null && cached != null) {
+                writeProbeResults(input, newest(cached));
+            }
+        } catch (KubernetesClientException e) {
+            LOG.debug("Failed to write probe results, which the next sync will", e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void writeProbeResults(PodStatusInput input, Pod pod) {
+        var view =
+                input.view()
+                        .with(
+                                pod.getStatus(),
+                                context.prober().health(input.view().observed()),
+                                context.clock().instant());
+        var status =
+                PodStatusGenerator.of(
+                        new PodStatusInput(
+                                view,
+                                input.plan(),
+                                input.messages(),
+                                input.hostIps(),
+                                input.runtimeName()));
+        if (PodStatusGenerator.differs(pod.getStatus(), status)) {
+            write(pod, status);
+        }
+    }
+}
