@@ -6,6 +6,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.quota.EffectivePodResources;
 import dev.kaptan.api.model.quota.ResourceAmounts;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
@@ -17,13 +18,18 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Objects;
 
-/** Rejects resizing a Pod beyond its node's allocatable resources (KEP-1287). */
+/**
+ * Rejects resizing a Pod beyond its node's allocatable resources (KEP-1287). Before 1.36, the node
+ * reports such a resize as infeasible instead.
+ */
 public final class PodResizeValidator implements ValidatingAdmissionPlugin {
 
     private final @Nullable ServedResource nodes;
+    private final boolean enabled;
 
     public PodResizeValidator(ServedResources resources) {
         this.nodes = resources.find("", "v1", "nodes");
+        this.enabled = resources.kinds().release().isAtLeast(KubernetesRelease.V1_36);
     }
 
     @Override
@@ -34,7 +40,8 @@ public final class PodResizeValidator implements ValidatingAdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         ObjectNode old = request.oldObject();
-        if (request.operation() != Operation.UPDATE
+        if (!enabled
+                || request.operation() != Operation.UPDATE
                 || old == null
                 || !request.subresource().equals("resize")) {
             return;
