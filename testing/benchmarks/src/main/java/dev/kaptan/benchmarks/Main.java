@@ -19,6 +19,7 @@ import dev.kaptan.benchmarks.servers.FirstPodBenchmark;
 import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
+import dev.kaptan.benchmarks.servers.NodeAgentBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
 import dev.kaptan.benchmarks.servers.StatusBenchmark;
@@ -42,6 +43,7 @@ import picocli.CommandLine.ScopeType;
             LifecycleBenchmark.class,
             ScaleBenchmark.class,
             FirstPodBenchmark.class,
+            NodeAgentBenchmark.class,
             FailoverBenchmark.class,
             StatusBenchmark.class,
             NodeContainerBenchmark.class,

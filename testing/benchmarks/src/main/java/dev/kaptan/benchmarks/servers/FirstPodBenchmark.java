@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * Measures the time from the start of an existing cluster to a new running Pod: on the embedded
@@ -33,17 +32,7 @@ public final class FirstPodBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        var cgroup = System.getenv("KAPTAN_BENCHMARK_CGROUP");
-        var plugins = System.getenv("KAPTAN_BENCHMARK_CNI");
-        if (cgroup == null || plugins == null) {
-            throw new IllegalArgumentException(
-                    "the kubelet would change this host: run this in testing/benchmarks/isolate");
-        }
-        try (var planes =
-                new ControlPlanes(
-                        options,
-                        "embedded",
-                        upstream -> new UpstreamNode(upstream, cgroup, Path.of(plugins)))) {
+        try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated())) {
             planes.prepare(cluster -> RequestRates.measure(cluster, RequestRates.CLIENTS));
             var seconds =
                     planes.restarts(

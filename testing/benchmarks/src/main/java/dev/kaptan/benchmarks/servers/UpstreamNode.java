@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * Upstream's control plane with a kubelet on containerd, but without kube-proxy and DNS. It writes
- * below {@code /run} and {@code /var}, so it needs {@code testing/benchmarks/isolate}.
+ * Upstream's control plane with a kubelet on containerd, but without DNS. It writes below {@code
+ * /run} and {@code /var}, so it needs {@code testing/benchmarks/isolate}.
  *
  * @param cgroup an existing parent for the kubelet's cgroups
  * @param plugins the directory of the CNI plugins
@@ -54,6 +55,36 @@ record UpstreamNode(UpstreamControlPlane plane, String cgroup, Path plugins)
             evictionHard: {memory.available: 100Mi}
             imageGCHighThresholdPercent: 100
             """;
+
+    /**
+     * Returns a function that adds a node to a control plane.
+     *
+     * @throws IllegalArgumentException outside of {@code testing/benchmarks/isolate}
+     */
+    static Function<UpstreamControlPlane, ServerUnderTest> isolated() {
+        var cgroup = System.getenv("KAPTAN_BENCHMARK_CGROUP");
+        var plugins = System.getenv("KAPTAN_BENCHMARK_CNI");
+        if (cgroup == null || plugins == null) {
+            throw new IllegalArgumentException(
+                    "the kubelet would change this host: run this in testing/benchmarks/isolate");
+        }
+        return plane -> new UpstreamNode(plane, cgroup, Path.of(plugins));
+    }
+
+    /** Starts kube-proxy beside the running kubelet, and returns the two processes. */
+    List<ProcessUsage> startKubeProxy() throws IOException {
+        var kubelet = processes().getLast();
+        plane.api()
+                .launch(
+                        plane.binaries().resolve("kube-proxy"),
+                        "--kubeconfig=" + plane.certificates().resolve("kubeconfig"),
+                        "--proxy-mode=nftables",
+                        "--oom-score-adj=0",
+                        "--conntrack-max-per-core=0",
+                        "--conntrack-tcp-timeout-established=0",
+                        "--conntrack-tcp-timeout-close-wait=0");
+        return List.of(kubelet, processes().getLast());
+    }
 
     /** containerd starts beside the API server, and the kubelet beside its other clients. */
     @Override
