@@ -106,3 +106,23 @@
   reason: An artifact of upstream's merge library, which keeps the entry for a field that no longer exists. The stored value is the same.
   cases: ^generated
   values: '^object\.metadata\.managedFields\S* ?\w*\]\.fieldsV1\.(f:metadata\.f:finalizers|f:scheduling): upstream <absent>, Kaptan <removed>$'
+- area: Nodes
+  difference: A resize has a `ResizeStarted` Event, and its Events name the Pod's generation, also with `--kubernetes-version 1.34`.
+  reason: Version skew. The kubelet records them so since 1.35 (KEP-1287).
+  cases: ^node
+  values: '^events\.pod\.ResizeStarted: upstream <absent>|^events\.pod: upstream (.*)ResizeCompleted(.*), Kaptan (\1ResizeStarted ResizeCompleted\2|\1ResizeStarted\2 ResizeCompleted)$|^events\.pod\.ResizeCompleted: upstream (.* \| )?(Pod resize completed: [^|]*)\}( \| .*)?, Kaptan .*\5,"generation":\d+\}'
+- area: Nodes
+  difference: A new Pod with resources never gets a `ResizeCompleted` Event without a resize.
+  reason: An artifact of the kubelet 1.34, which takes a container that it has just started for one that is being resized.
+  cases: ^node .*, step \d \(pod\)
+  values: '^events\.pod(\.ResizeCompleted)?: upstream (ResizeCompleted|Pod resize completed.*), Kaptan <absent>$'
+- area: Nodes
+  difference: The Events `Created` and `Started` do not name the container, and probes and hooks name 1.37 in their `User-Agent`. With `--kubernetes-version 1.34`, they are those of 1.34.
+  reason: Version skew. The Events changed in 1.35, so that those of a Pod's containers aggregate.
+  cases: '^node .* on (embedded|docker), step'
+  values: '\.(Created|Started): upstream (Created container:|Started container) \w+, Kaptan Container (created|started)$|\.request: upstream (.*kube-\w+/1\.)34(.*), Kaptan \4(37)\5$'
+- area: Nodes
+  difference: A resize beyond the node's allocatable resources is rejected with 403. With `--kubernetes-version` 1.34 or 1.35, the Pod gets the condition `PodResizePending` instead.
+  reason: Version skew. The admission plugin `PodResizeValidator` is new in 1.36 (KEP-1287).
+  cases: '^node lifecycle: an infeasible resize .* on (embedded|docker), step'
+  values: '^refusal: upstream <absent>, Kaptan 403$|^condition\.PodResizePending: upstream True Infeasible|^events\.pod.*Infeasible'

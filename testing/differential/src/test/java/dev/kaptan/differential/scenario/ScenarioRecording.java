@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Converts the observations of a scenario to lines of a recording and back. A line holds what one
  * step changed. Its paths are nested at their dots, so that their common beginnings appear once.
  */
-final class ScenarioRecording {
+public final class ScenarioRecording {
     /** How many of the first scenarios of each file are recorded. */
     private static final int PER_FILE = 2;
 
@@ -42,7 +42,7 @@ final class ScenarioRecording {
                 + scenario.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     }
 
-    static List<ObjectNode> toLines(List<Observation> observations) {
+    public static List<ObjectNode> toLines(List<Observation> observations) {
         var lines = new ArrayList<ObjectNode>();
         var previous = NOTHING;
         for (var observation : observations) {
@@ -67,7 +67,7 @@ final class ScenarioRecording {
         return collapsed;
     }
 
-    static List<Observation> fromLines(List<? extends JsonNode> lines) {
+    public static List<Observation> fromLines(List<? extends JsonNode> lines) {
         var observations = new ArrayList<Observation>();
         for (var line : lines) {
             var changes = new HashMap<String, String>();
