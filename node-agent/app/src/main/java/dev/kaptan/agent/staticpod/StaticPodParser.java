@@ -1,6 +1,7 @@
 package dev.kaptan.agent.staticpod;
 
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.client.json.ModelCodecs;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.RootCause;
 
@@ -11,6 +12,10 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
+
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -26,6 +31,15 @@ final class StaticPodParser {
 
     private static final String HASH = "kubernetes.io/config.hash";
 
+    /**
+     * Serializes equal Pods to equal text, so that comments and the order of keys restart no Pod.
+     */
+    private static final JsonMapper CANONICAL =
+            ModelCodecs.addTo(JsonMapper.builder())
+                    .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                    .build();
+
     private StaticPodParser() {}
 
     /**
@@ -36,7 +50,7 @@ final class StaticPodParser {
      */
     static Pod read(String file, String text, String node) {
         var pod = parse(text);
-        var hash = hash(node, file, text);
+        var hash = hash(node, file, CANONICAL.writeValueAsString(pod));
         var meta = pod.getMetadata();
         var annotations = new HashMap<String, String>();
         if (meta.getAnnotations() != null) {

@@ -98,6 +98,35 @@ class StaticPodSourceTest {
     }
 
     @Test
+    void keepsAPodWhoseManifestChangesOnlyInForm() throws IOException {
+        var file = directory.resolve("web.yaml");
+        Files.writeString(
+                file,
+                """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: web, labels: {a: x, b: z}}
+                spec: {containers: [{name: app, image: "a:1"}]}
+                """);
+        assertThat(pods.reload()).hasSize(1);
+        Files.writeString(
+                file,
+                """
+                # a comment
+                kind: Pod
+                apiVersion: 'v1'
+                spec:
+                  containers:
+                  - {image: 'a:1', name: app}
+
+                metadata: {labels: {b: z, a: x}, name: web}
+                """);
+        assertThat(pods.reload()).isEmpty();
+        Files.writeString(file, Files.readString(file).replace("b: z", "b: other"));
+        assertThat(pods.reload()).isNotEmpty();
+    }
+
+    @Test
     void keepsAPodWhoseManifestIsHalfWritten() throws IOException {
         write("web.yaml", "a:1");
         pods.reload();
