@@ -1,9 +1,13 @@
 package dev.kaptan.agent.reference;
 
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.helpers.GoStrings;
+
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -32,7 +36,7 @@ public final class DownwardApiFields {
             case "metadata.namespace" -> meta.getNamespace();
             case "metadata.uid" -> meta.getUid();
             case "metadata.labels" -> lines(meta.getLabels());
-            case "metadata.annotations" -> lines(meta.getAnnotations());
+            case "metadata.annotations" -> lines(annotations(pod));
             case "spec.nodeName" -> orEmpty(spec.getNodeName());
             case "spec.serviceAccountName" -> orEmpty(spec.getServiceAccountName());
             case "status.hostIP" -> addresses.hostIps().getFirst();
@@ -47,7 +51,7 @@ public final class DownwardApiFields {
         var meta = pod.getMetadata();
         return switch (map) {
             case "metadata.labels" -> orEmpty(meta.getLabels().get(key));
-            case "metadata.annotations" -> orEmpty(meta.getAnnotations().get(key));
+            case "metadata.annotations" -> orEmpty(annotations(pod).get(key));
             default -> throw PodConfigException.of("unsupported fieldPath: " + path);
         };
     }
@@ -60,17 +64,21 @@ public final class DownwardApiFields {
                         text.append(text.isEmpty() ? "" : "\n")
                                 .append(key)
                                 .append('=')
-                                .append(quoted(value)));
+                                .append(GoStrings.quote(value)));
         return text.toString();
     }
 
-    private static String quoted(String value) {
-        return '"'
-                + value.replace("\\", "\\\\")
-                        .replace("\"", "\\\"")
-                        .replace("\n", "\\n")
-                        .replace("\t", "\\t")
-                + '"';
+    /** Adds the annotations that the kubelet gives to its own copy of a Pod. */
+    private static Map<String, String> annotations(Pod pod) {
+        var meta = pod.getMetadata();
+        var all = new HashMap<>(meta.getAnnotations());
+        all.put(PodAccessors.CONFIG_SOURCE, PodAccessors.isStatic(pod) ? "file" : "api");
+        if (meta.getCreationTimestamp() != null) {
+            all.put(
+                    "kubernetes.io/config.seen",
+                    meta.getCreationTimestamp().replace("Z", ".000000000Z"));
+        }
+        return all;
     }
 
     private static String orEmpty(@Nullable String value) {

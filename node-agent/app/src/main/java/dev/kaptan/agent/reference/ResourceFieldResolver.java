@@ -57,7 +57,9 @@ public final class ResourceFieldResolver {
 
     private @Nullable Quantity limit(PodContainer container, String name) {
         var limit = container.effectiveLimits().get(name);
-        return limit == null ? allocatable.get().get(name) : limit;
+        boolean unlimited = limit == null || Quantity.getAmountInBytes(limit).signum() == 0;
+        // Huge pages are never overcommitted, so a container without a limit has none.
+        return unlimited && !name.startsWith("hugepages-") ? allocatable.get().get(name) : limit;
     }
 
     private static @Nullable Quantity request(PodContainer container, String name) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.Collections.nCopies;
 
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
+import dev.kaptan.agent.reference.DownwardApiFields;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
@@ -181,5 +182,52 @@ class EnvironmentResolverTest {
                 .containsEntry("MY_DB_SERVICE_PORT_SQL", "5432")
                 .containsEntry("MY_DB_PORT", "tcp://10.96.0.5:5432")
                 .containsEntry("MY_DB_PORT_5432_TCP_ADDR", "10.96.0.5");
+    }
+
+    @Test
+    void quotesAnnotationsLikeGoAndAddsThoseOfTheKubelet() {
+        var pod = pod("Always", container("a"));
+        pod.getMetadata()
+                .setAnnotations(
+                        Map.of("a", "x\r\n\033\"", "kubernetes.io/config.source", "forged"));
+        pod.getMetadata().setUid("from-the-api");
+        pod.getMetadata().setCreationTimestamp("2026-01-01T00:00:00Z");
+        assertThat(
+                        DownwardApiFields.value(
+                                        pod,
+                                        "metadata.annotations",
+                                        new PodAddresses(List.of("192.168.0.1"), List.of()))
+                                .lines())
+                .containsExactly(
+                        "a=\"x\\r\\n\\x1b\\\"\"",
+                        "kubernetes.io/config.seen=\"2026-01-01T00:00:00.000000000Z\"",
+                        "kubernetes.io/config.source=\"api\"");
+    }
+
+    @Test
+    void aLimitOfZeroIsTheAllocatableAmountExceptForHugePages() {
+        var pod =
+                pod(
+                        "Always",
+                        with().withNewResources()
+                                .addToLimits("cpu", new Quantity("0"))
+                                .endResources()
+                                .build());
+        var container = PodContainer.mainContainers(pod).getFirst();
+        var resolver =
+                new ResourceFieldResolver(() ->
+                        Map.of("cpu", new Quantity("2"), "hugepages-2Mi", new Quantity("4Mi")));
+        assertThat(
+                        resolver.value(
+                                pod,
+                                container,
+                                new ResourceFieldSelector(null, null, "limits.cpu")))
+                .isEqualTo("2");
+        assertThat(
+                        resolver.value(
+                                pod,
+                                container,
+                                new ResourceFieldSelector(null, null, "limits.hugepages-2Mi")))
+                .isEqualTo("0");
     }
 }
