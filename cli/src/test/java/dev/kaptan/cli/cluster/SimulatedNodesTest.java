@@ -166,7 +166,7 @@ class SimulatedNodesTest {
                 kind: Pod
                 metadata: {name: waits, labels: {app: waits}}
                 spec:
-                  containers: [{name: app, image: "a:1", envFrom: [{configMapRef: {name: settings}}]}]
+                  containers: [{name: app, image: "a:1", envFrom: [{configMapRef: {name: settings}}], volumeMounts: [{name: data, mountPath: /data}]}]
                   volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
                 """);
         awaitPods(

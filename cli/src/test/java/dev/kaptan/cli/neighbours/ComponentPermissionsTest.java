@@ -62,10 +62,10 @@ class ComponentPermissionsTest {
                 metadata: {name: scratch, namespace: default}
                 spec:
                   terminationGracePeriodSeconds: 0
-                  containers: [{name: c, image: 'busybox:1.36', args: [sleep, '9999']}]
+                  containers: [{name: c, image: 'busybox:1.36', args: [sleep, '9999'], volumeMounts: [{name: v, mountPath: /v}]}]
                   volumes:
-                    - name: v
-                      ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}
+                  - name: v
+                    ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}
             """;
 
     private static final List<String> COMPONENTS =

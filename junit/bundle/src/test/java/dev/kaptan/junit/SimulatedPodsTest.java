@@ -46,6 +46,8 @@ import java.util.concurrent.TimeUnit;
 class SimulatedPodsTest {
 
     private static final String APP = "containers: [{name: app, image: 'app:1'}]";
+    private static final String MOUNTING =
+            "containers: [{name: app, image: 'app:1', volumeMounts: [{name: v, mountPath: /v}]}]";
 
     private Kaptan cluster;
     private KubernetesClient client;
@@ -128,12 +130,13 @@ class SimulatedPodsTest {
                         + " CreateContainerConfigError",
                 "containers: [{name: app, image: a, envFrom: [{configMapRef: {name: s}}]}] |"
                         + " ConfigMap | CreateContainerConfigError",
-                "containers: [{name: app, image: a}], volumes: [{name: v, secret: {secretName: s}}]"
-                        + " | Secret | ContainerCreating",
-                "containers: [{name: app, image: a}], volumes: [{name: v, configMap: {name: s}}] |"
-                        + " ConfigMap | ContainerCreating",
-                "containers: [{name: app, image: a}], volumes: [{name: v, projected: {sources:"
-                        + " [{secret: {name: s}}]}}] | Secret | ContainerCreating"
+                "containers: [{name: app, image: a, volumeMounts: [{name: v, mountPath: /v}]}],"
+                    + " volumes: [{name: v, secret: {secretName: s}}] | Secret | ContainerCreating",
+                "containers: [{name: app, image: a, volumeMounts: [{name: v, mountPath: /v}]}],"
+                    + " volumes: [{name: v, configMap: {name: s}}] | ConfigMap | ContainerCreating",
+                "containers: [{name: app, image: a, volumeMounts: [{name: v, mountPath: /v}]}],"
+                    + " volumes: [{name: v, projected: {sources: [{secret: {name: s}}]}}] | Secret"
+                    + " | ContainerCreating"
             })
     void aPodWaitsForAMissingObject(String spec, String kind, String reason) {
         create(spec);
@@ -159,7 +162,7 @@ class SimulatedPodsTest {
     @Test
     void settingsThatDependOnTheHostAreAccepted() {
         create(
-                APP
+                MOUNTING
                         + """
                         , hostUsers: false, securityContext: {runAsNonRoot: true, fsGroup: 1, appArmorProfile: {type: RuntimeDefault},
                           seccompProfile: {type: Localhost, localhostProfile: none.json}}, volumes: [{name: v, csi: {driver: absent.example.com}}]\
@@ -335,7 +338,7 @@ class SimulatedPodsTest {
                             + "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage:"
                             + " 1Gi}}}")
                 .create();
-        create(APP + ", volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]");
+        create(MOUNTING + ", volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]");
         assertThat(isReady()).isTrue();
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.runtime.Container;
@@ -335,7 +336,7 @@ class AgentTest {
                         .endVolume()
                         .endSpec()
                         .build();
-        api.create(pod);
+        api.create(TestPods.mountingAll(pod));
         var uid = await("fills", AgentTest::isRunning).getMetadata().getUid();
         var volume =
                 directory.resolve("data/pods/" + uid + "/volumes/kubernetes.io~empty-dir/cache");
@@ -379,7 +380,7 @@ class AgentTest {
                 """
                         .formatted(claim.get().getMetadata().getUid(), disk));
         api.merge(claim.subresource("status"), "{\"status\": {\"phase\": \"Bound\"}}");
-        api.create(
+        var pod =
                 new PodBuilder(bound("keeps", "busybox:1.36"))
                         .editSpec()
                         .addNewVolume()
@@ -387,7 +388,8 @@ class AgentTest {
                         .withNewPersistentVolumeClaim("rows", false)
                         .endVolume()
                         .endSpec()
-                        .build());
+                        .build();
+        api.create(TestPods.mountingAll(pod));
         await("keeps", AgentTest::isRunning);
         var labels = "{namespace=\"default\",persistentvolumeclaim=\"rows\"} ";
         var metrics =

@@ -44,16 +44,17 @@ class MountedConfigMapTest {
                                     .build());
             var pod =
                     api.create(
-                            new PodBuilder(TestPods.bound("web", "busybox:1.36"))
-                                    .editSpec()
-                                    .addNewVolume()
-                                    .withName("v")
-                                    .withNewConfigMap()
-                                    .withName("settings")
-                                    .endConfigMap()
-                                    .endVolume()
-                                    .endSpec()
-                                    .build());
+                            TestPods.mountingAll(
+                                    new PodBuilder(TestPods.bound("web", "busybox:1.36"))
+                                            .editSpec()
+                                            .addNewVolume()
+                                            .withName("v")
+                                            .withNewConfigMap()
+                                            .withName("settings")
+                                            .endConfigMap()
+                                            .endVolume()
+                                            .endSpec()
+                                            .build()));
             Polling.await("the Pod runs")
                     .until(() -> "Running".equals(api.pod("web").getStatus().getPhase()));
 

@@ -2,7 +2,10 @@ package dev.kaptan.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -10,6 +13,7 @@ import java.util.Map;
  *
  * @param imageId the image's repository digest if the engine knows one, and otherwise its ID
  * @param labels the labels from its {@link ContainerSpec}, without those that the runtime adds
+ * @param user null if the engine does not report it
  */
 public record Container(
         String id,
@@ -21,7 +25,15 @@ public record Container(
         String imageReference,
         ContainerState state,
         Map<String, String> labels,
-        Instant createdAt) {
+        Instant createdAt,
+        @Nullable User user) {
+
+    /** The identity with which the container's first process starts. */
+    public record User(long uid, long gid, List<Long> supplementalGroups) {
+        public User {
+            supplementalGroups = List.copyOf(supplementalGroups);
+        }
+    }
 
     public Container {
         ArgumentChecks.notBlank("id", id);
@@ -33,5 +45,31 @@ public record Container(
         requireNonNull(state, "state");
         labels = Map.copyOf(labels);
         requireNonNull(createdAt, "createdAt");
+    }
+
+    /** Creates a container of an engine that does not report users. */
+    public Container(
+            String id,
+            String sandboxId,
+            PodIdentity pod,
+            String name,
+            int attempt,
+            String imageId,
+            String imageReference,
+            ContainerState state,
+            Map<String, String> labels,
+            Instant createdAt) {
+        this(
+                id,
+                sandboxId,
+                pod,
+                name,
+                attempt,
+                imageId,
+                imageReference,
+                state,
+                labels,
+                createdAt,
+                null);
     }
 }

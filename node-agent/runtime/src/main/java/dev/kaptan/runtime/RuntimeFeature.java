@@ -2,8 +2,8 @@ package dev.kaptan.runtime;
 
 /**
  * An optional feature of a container engine or host. If a feature is missing, limits and security
- * profiles that need it are skipped with a warning. Privileged containers and CDI devices are
- * rejected instead.
+ * profiles that need it are skipped with a warning. Privileged containers, CDI devices and strict
+ * groups are rejected instead.
  */
 public enum RuntimeFeature {
     /** Processes may be protected from the out-of-memory killer (needs CAP_SYS_RESOURCE). */
@@ -19,5 +19,7 @@ public enum RuntimeFeature {
     /** Huge page limits are enforced. */
     HUGE_PAGE_LIMIT,
     /** Devices can be requested by their CDI names. */
-    CDI
+    CDI,
+    /** The groups of an image can be ignored (KEP-3619). */
+    SUPPLEMENTAL_GROUPS_POLICY
 }

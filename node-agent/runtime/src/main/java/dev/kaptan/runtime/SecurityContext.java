@@ -20,6 +20,8 @@ import java.util.List;
  *     null
  * @param unmaskedProc whether no paths of {@code /proc} and {@code /sys} are masked or made
  *     read-only; only in a user namespace
+ * @param strictGroups whether the user's memberships in the image's {@code /etc/group} are ignored;
+ *     requires {@link RuntimeFeature#SUPPLEMENTAL_GROUPS_POLICY}
  */
 public record SecurityContext(
         @Nullable Long runAsUser,
@@ -33,7 +35,8 @@ public record SecurityContext(
         @Nullable String seccompProfile,
         @Nullable String appArmorProfile,
         @Nullable String runAsUsername,
-        boolean unmaskedProc) {
+        boolean unmaskedProc,
+        boolean strictGroups) {
 
     public SecurityContext {
         supplementalGroups = List.copyOf(supplementalGroups);
@@ -68,6 +71,7 @@ public record SecurityContext(
                 seccompProfile,
                 null,
                 null,
+                false,
                 false);
     }
 

@@ -30,7 +30,7 @@ public abstract class EnvironmentContract {
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     NodeUnderTest node;
-    ContainerRuntime runtime;
+    protected ContainerRuntime runtime;
     Image image;
     final PodIdentity pod = TestSpecs.pod("limits");
 

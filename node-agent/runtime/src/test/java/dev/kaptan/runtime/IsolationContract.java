@@ -213,6 +213,7 @@ public abstract class IsolationContract extends EnvironmentContract {
                         null,
                         "unconfined",
                         null,
+                        false,
                         false);
         String id = running(TestSpecs.with(forever(), security));
         assertThat(sh(id, "cat /proc/self/attr/current || echo unconfined")).contains("unconfined");

@@ -347,7 +347,7 @@ public abstract class StreamsContract {
         var security =
                 new SecurityContext(
                         null, 2345L, List.of(), false, false, List.of(), List.of(), false, null,
-                        null, "nobody", false);
+                        null, "nobody", false, false);
         String id = running(TestSpecs.with(spec(List.of("sleep", "600")), security));
         var result = runtime.exec(id, List.of("sh", "-c", "id -u; id -g"), Duration.ofMinutes(1));
         assertThat(result.text()).isEqualTo("65534\n2345\n");

@@ -82,7 +82,12 @@ final class AdmissionPredicates {
                     "Failed to admit pod as the OS field doesn't match node OS");
         }
         var security = pod.getSpec().getSecurityContext();
-        return security != null && "Strict".equals(security.getSupplementalGroupsPolicy())
+        var features = node.getStatus().getFeatures();
+        boolean supportsStrict =
+                features != null && Boolean.TRUE.equals(features.getSupplementalGroupsPolicy());
+        return security != null
+                        && "Strict".equals(security.getSupplementalGroupsPolicy())
+                        && !supportsStrict
                 ? new UnsupportedPod(
                         "SupplementalGroupsPolicyNotSupported",
                         "SupplementalGroupsPolicy=Strict is not supported in this node")

@@ -38,9 +38,15 @@ public final class ContainerSpecFactory {
      *
      * @param round the number of RestartAllContainers restarts so far
      * @param mounts all mounts, starting with the container's {@code volumeMounts} in spec order
+     * @param volumeGroups the supplemental groups that PersistentVolumes add
      */
     public record InstanceConfig(
-            int attempt, int round, Image image, Map<String, String> env, List<Mount> mounts) {}
+            int attempt,
+            int round,
+            Image image,
+            Map<String, String> env,
+            List<Mount> mounts,
+            List<Long> volumeGroups) {}
 
     public ContainerSpec of(Pod pod, PodContainer container, InstanceConfig instanceConfig) {
         var spec = container.spec();
@@ -61,7 +67,7 @@ public final class ContainerSpecFactory {
                 instanceConfig.mounts(),
                 CgroupResourceCalculator.of(pod, container, nodeMemory),
                 new SecurityContextMerger(pod, container, instanceConfig.image(), seccompProfiles)
-                        .merge(),
+                        .merge(instanceConfig.volumeGroups()),
                 Boolean.TRUE.equals(spec.getStdin()),
                 Boolean.TRUE.equals(spec.getStdinOnce()),
                 Boolean.TRUE.equals(spec.getTty()),

@@ -107,7 +107,7 @@ public final class SandboxSpecFactory {
         }
         if (fqdn.length() > MAX_FQDN_LENGTH) {
             throw PodConfigException.of(
-                    "FQDN %s is too long (%d characters is the max, %d characters requested)"
+                    "failed to construct FQDN from pod hostname and cluster domain, FQDN %s is too long (%d characters is the max, %d characters requested)"
                             .formatted(fqdn, MAX_FQDN_LENGTH, fqdn.length()));
         }
         return fqdn;

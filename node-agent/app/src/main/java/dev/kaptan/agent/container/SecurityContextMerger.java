@@ -4,15 +4,19 @@ import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.runtime.adapter.LinuxCapabilities;
 
+import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SeccompProfile;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Merges the security contexts of a Pod and a container; the container's fields take precedence.
@@ -40,7 +44,7 @@ final class SecurityContextMerger {
                         : ownContext;
     }
 
-    SecurityContext merge() {
+    SecurityContext merge(List<Long> volumeGroups) {
         var user =
                 containerContext.getRunAsUser() != null
                         ? containerContext.getRunAsUser()
@@ -50,31 +54,53 @@ final class SecurityContextMerger {
                         ? containerContext.getRunAsGroup()
                         : podSecurity.getRunAsGroup();
         verifyNonRoot(user);
-        var capabilities = containerContext.getCapabilities();
-        // If only runAsGroup is set, uses the image's user, because runtimes reject a group without
-        // a user.
-        var implied = user == null && group != null ? imageUser : null;
+        var capabilities =
+                Objects.requireNonNullElseGet(
+                        containerContext.getCapabilities(), Capabilities::new);
+        var dropped = dropped(capabilities);
+        // The kubelet passes the image's user without its group, so the runtime takes the group
+        // from /etc/passwd.
+        var implied = user == null ? imageUser : null;
         return new SecurityContext(
                 implied instanceof ImageUser.Uid(long uid) ? Long.valueOf(uid) : user,
                 group,
-                groups(),
+                groups(volumeGroups),
                 Boolean.TRUE.equals(containerContext.getPrivileged()),
                 Boolean.TRUE.equals(containerContext.getReadOnlyRootFilesystem()),
-                capabilities == null ? List.of() : capabilities.getAdd(),
-                capabilities == null ? List.of() : capabilities.getDrop(),
+                added(capabilities, dropped),
+                dropped,
                 Boolean.FALSE.equals(containerContext.getAllowPrivilegeEscalation()),
                 seccomp(),
                 AppArmorValidator.name(AppArmorValidator.profile(containerContext, podSecurity)),
                 implied instanceof ImageUser.Name(String name) ? name : null,
-                "Unmasked".equals(containerContext.getProcMount()));
+                "Unmasked".equals(containerContext.getProcMount()),
+                "Strict".equals(podSecurity.getSupplementalGroupsPolicy()));
     }
 
-    private List<Long> groups() {
-        var groups = new ArrayList<Long>(podSecurity.getSupplementalGroups());
+    /** Like containerd, ignores unknown names and those with a prefix, and lets a drop win. */
+    private static List<String> added(Capabilities capabilities, List<String> dropped) {
+        return capabilities.getAdd().stream()
+                .map(name -> name.toUpperCase(Locale.ROOT))
+                .filter(name -> LinuxCapabilities.exists(name) && !dropped.contains(name))
+                .toList();
+    }
+
+    /** Unlike containerd, accepts the prefix, so that no capability stays by mistake. */
+    private static List<String> dropped(Capabilities capabilities) {
+        return capabilities.getDrop().stream()
+                .map(name -> name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
+                .filter(LinuxCapabilities::exists)
+                .toList();
+    }
+
+    private List<Long> groups(List<Long> volumeGroups) {
+        var groups = new LinkedHashSet<Long>();
         if (podSecurity.getFsGroup() != null) {
             groups.add(podSecurity.getFsGroup());
         }
-        return groups;
+        groups.addAll(podSecurity.getSupplementalGroups());
+        groups.addAll(volumeGroups);
+        return List.copyOf(groups);
     }
 
     private void verifyNonRoot(@Nullable Long user) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Replaces {@code $(NAME)} with a variable's value; {@code $$} is a dollar sign, and unknown
@@ -53,6 +54,11 @@ public final class VariableExpansion {
      * @throws PodConfigException if the result is too long to pass to a program
      */
     public static String expand(String text, Map<String, String> variables) {
+        return expand(text, name -> variables.getOrDefault(name, "$(" + name + ")"));
+    }
+
+    /** Expands a text with a function that returns the replacement for each name. */
+    public static String expand(String text, UnaryOperator<String> variables) {
         var out = new StringBuilder(text.length());
         int at = 0;
         while (at < text.length()) {
@@ -70,7 +76,7 @@ public final class VariableExpansion {
 
     /** Expands the "$" at the given index and returns the index at which to continue. */
     private static int expandDollar(
-            String text, int dollar, Map<String, String> variables, StringBuilder out) {
+            String text, int dollar, UnaryOperator<String> variables, StringBuilder out) {
         char next = text.charAt(dollar + 1);
         if (next == '$') {
             out.append('$');
@@ -81,9 +87,7 @@ public final class VariableExpansion {
             out.append('$').append(next == '(' ? "(" : next);
             return dollar + 2;
         }
-        var reference = text.substring(dollar, end + 1);
-        var name = text.substring(dollar + 2, end);
-        out.append(variables.getOrDefault(name, reference));
+        out.append(variables.apply(text.substring(dollar + 2, end)));
         return end + 1;
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.agent.spec.QuantityFormatter;
 import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeInfo;
 
 import io.fabric8.kubernetes.api.model.ContainerImage;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeFeatures;
 import io.fabric8.kubernetes.api.model.NodeRuntimeHandler;
 import io.fabric8.kubernetes.api.model.NodeRuntimeHandlerFeatures;
 import io.fabric8.kubernetes.api.model.NodeStatus;
@@ -18,6 +20,8 @@ import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.NodeSystemInfoBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,6 +124,7 @@ final class NodeObjectFactory {
                 .withNodeInfo(info(observed))
                 .withImages(images(observed.images()))
                 .withRuntimeHandlers(handlers(observed))
+                .withFeatures(features(observed.runtime()))
                 .withDeclaredFeatures(
                         serverMinor.getAsInt() >= FIRST_WITH_DECLARED_FEATURES
                                 ? List.of(DeclaredFeatures.RESTART_ALL_CONTAINERS)
@@ -190,6 +195,13 @@ final class NodeObjectFactory {
                         .withOperatingSystem(runtime.operatingSystem())
                         .withOsImage(runtime.osImage())
                         .build();
+    }
+
+    private static @Nullable NodeFeatures features(@Nullable RuntimeInfo runtime) {
+        return runtime != null
+                        && runtime.features().contains(RuntimeFeature.SUPPLEMENTAL_GROUPS_POLICY)
+                ? new NodeFeatures(true)
+                : null;
     }
 
     private static List<NodeRuntimeHandler> handlers(ObservedNode observed) {

@@ -20,6 +20,7 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -77,20 +78,20 @@ public final class SimulatedPodHost implements PodHost {
     }
 
     @Override
-    public List<String> prepareVolumes(Pod pod, PodAddresses addresses) {
+    public void prepareVolumes(
+            Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {
         var uid = PodAccessors.uid(pod);
         if (prepared.contains(uid)) {
-            return List.of();
+            return;
         }
         long start = System.nanoTime();
         try {
-            volumes.check(pod);
+            volumes.check(pod, warnings);
             prepared.add(uid);
         } finally {
             var took = Duration.ofNanos(System.nanoTime() - start);
             listener.onAttempt(VOLUME_PLUGIN, took, prepared.contains(uid));
         }
-        return List.of();
     }
 
     @Override
@@ -136,9 +137,8 @@ public final class SimulatedPodHost implements PodHost {
     }
 
     @Override
-    public List<String> refreshVolumes(Pod pod, PodAddresses addresses) {
-        return List.of();
-    }
+    public void refreshVolumes(
+            Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {}
 
     @Override
     public List<String> volumeSourceVersions(Pod pod) {
@@ -155,7 +155,7 @@ public final class SimulatedPodHost implements PodHost {
     public void ensureImageVolume(Pod pod, Volume volume, BiConsumer<String, String> events) {}
 
     @Override
-    public List<String> writeManagedFiles(Pod pod, List<String> ips) {
+    public List<String> writeManagedFiles(Pod pod, Sandbox sandbox) {
         return List.of();
     }
 

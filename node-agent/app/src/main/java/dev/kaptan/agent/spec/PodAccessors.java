@@ -5,11 +5,13 @@ import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -156,5 +158,22 @@ public final class PodAccessors {
         return claim != null
                 && claim.getRequestMappings().stream()
                         .anyMatch(mapping -> resource.equals(mapping.getResourceName()));
+    }
+
+    /**
+     * Returns the volumes that a container uses. Like the kubelet, the agent ignores the others.
+     */
+    public static List<Volume> usedVolumes(Pod pod) {
+        var names = new HashSet<String>();
+        for (var containers :
+                List.of(PodContainer.all(pod), PodContainer.ephemeralContainers(pod))) {
+            for (var container : containers) {
+                container.spec().getVolumeMounts().forEach(mount -> names.add(mount.getName()));
+                container.spec().getVolumeDevices().forEach(device -> names.add(device.getName()));
+            }
+        }
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> names.contains(volume.getName()))
+                .toList();
     }
 }

@@ -12,6 +12,8 @@ import dev.kaptan.runtime.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.ContainerUser;
+import io.fabric8.kubernetes.api.model.LinuxContainerUser;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,7 @@ final class ContainerStatusGenerator {
             status.withImageID(latest.imageId())
                     .withContainerID(states.id(latest))
                     .withRestartCount(latest.attempt())
+                    .withUser(user(latest.user()))
                     .withVolumeMounts(VolumeMountStatusGenerator.of(container, latest));
         }
         if (container.role() == ContainerRole.MAIN || container.role() == ContainerRole.SIDECAR) {
@@ -123,5 +126,12 @@ final class ContainerStatusGenerator {
         return container.spec().getReadinessProbe() == null
                 ? readiness != ProbeResults.ProbeResult.FAILURE
                 : readiness == ProbeResults.ProbeResult.SUCCESS;
+    }
+
+    private static @Nullable ContainerUser user(Container.@Nullable User user) {
+        return user == null
+                ? null
+                : new ContainerUser(
+                        new LinuxContainerUser(user.gid(), user.supplementalGroups(), user.uid()));
     }
 }

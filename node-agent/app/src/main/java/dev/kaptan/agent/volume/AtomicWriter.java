@@ -10,8 +10,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +29,10 @@ import java.util.TreeSet;
 final class AtomicWriter {
     private static final String DATA = "..data";
 
+    /** The prefix of a subdirectory's name, by which programs that watch a volume skip it. */
+    private static final DateTimeFormatter VERSION =
+            DateTimeFormatter.ofPattern("..uuuu_MM_dd_HH_mm_ss.").withZone(ZoneOffset.UTC);
+
     private final Path root;
 
     AtomicWriter(Path root) {
@@ -33,36 +42,40 @@ final class AtomicWriter {
     /**
      * Replaces the directory's contents with the given files. Returns whether anything changed.
      *
+     * @param projected the files; the last of several with one path is written
      * @param group the group that may read the files, or null
      */
-    boolean write(List<VolumeFile> files, @Nullable FsGroupPermissions group) throws IOException {
-        VolumeFile.addChecked(0, files);
+    boolean write(List<VolumeFile> projected, @Nullable FsGroupPermissions group)
+            throws IOException {
+        VolumeFile.addChecked(0, projected);
+        var byPath = new LinkedHashMap<String, VolumeFile>();
+        projected.forEach(file -> byPath.put(file.path(), file));
+        var files = byPath.values();
         Files.createDirectories(root);
         var data = root.resolve(DATA);
         if (Files.exists(data) && hasSameContent(data, files)) {
             return false;
         }
         var old = Files.exists(data, LinkOption.NOFOLLOW_LINKS) ? data.toRealPath() : null;
-        var fresh = Files.createTempDirectory(root, "..");
+        var fresh = Files.createTempDirectory(root, VERSION.format(Instant.now()));
         setMode(fresh, 0755);
         for (var file : files) {
             writeFile(fresh.resolve(file.path()), file);
         }
         if (group != null) {
-            group.grantReadRecursively(fresh);
+            group.grantReadRecursively(root); // new links inherit the group
         }
         pointTo(data, fresh);
         link(files);
-        if (group != null) {
-            group.grantReadShallow(root);
-        }
+
         if (old != null) {
             FileTrees.delete(old);
         }
         return true;
     }
 
-    private static boolean hasSameContent(Path data, List<VolumeFile> files) throws IOException {
+    private static boolean hasSameContent(Path data, Collection<VolumeFile> files)
+            throws IOException {
         for (var file : files) {
             var path = data.resolve(file.path());
             if (!Files.isRegularFile(path)
@@ -74,7 +87,7 @@ final class AtomicWriter {
     }
 
     private static void writeFile(Path path, VolumeFile file) throws IOException {
-        Files.createDirectories(path.getParent());
+        DirectoryModes.create(path.resolveSibling(""), DirectoryModes.PUBLIC);
         Files.write(path, file.content());
         setMode(path, file.mode());
         if (file.owner() != null) {
@@ -92,8 +105,9 @@ final class AtomicWriter {
 
     /**
      * Links each top-level file or directory name into {@code ..data}, and removes obsolete links.
+     * Directories stay, because they are mount points or subPaths.
      */
-    private void link(List<VolumeFile> files) throws IOException {
+    private void link(Collection<VolumeFile> files) throws IOException {
         var names = new TreeSet<String>();
         files.forEach(file -> names.add(file.path().split("/", 2)[0]));
         for (var name : names) {
@@ -102,7 +116,7 @@ final class AtomicWriter {
                 Files.createSymbolicLink(link, Path.of(DATA, name));
             }
         }
-        try (var entries = Files.newDirectoryStream(root)) {
+        try (var entries = Files.newDirectoryStream(root, Files::isSymbolicLink)) {
             for (var entry : entries) {
                 var name = entry.getFileName().toString();
                 if (!name.startsWith("..") && !names.contains(name)) {

@@ -1,15 +1,18 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Base class for volumes whose files the agent writes from API objects. They are read-only for
@@ -27,11 +30,72 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
     /** Returns the files that the volume should currently contain. */
     abstract List<VolumeFile> files(VolumeSetupContext setup);
 
+    /** Creates the volume's directory, with the mode of the tmpfs that the kubelet mounts. */
+    void createRoot(Path root) throws IOException {
+        DirectoryModes.create(root, 01777);
+    }
+
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var files = files(setup);
-        new AtomicWriter(path(setup.pod(), setup.volume()))
-                .write(files, FsGroupPermissions.of(setup.pod()));
+        var root = path(setup.pod(), setup.volume());
+        createRoot(root);
+        createNestedMountPoints(setup, root);
+        new AtomicWriter(root).write(files, FsGroupPermissions.of(setup.pod()));
+    }
+
+    /**
+     * Creates the mount points of volumes that are mounted inside this one. The runtime cannot,
+     * because this one is read-only. Like the kubelet's, they are directories also for a file.
+     */
+    private static void createNestedMountPoints(VolumeSetupContext setup, Path root)
+            throws IOException {
+        var pod = setup.pod();
+        var containers =
+                Stream.concat(
+                        PodContainer.all(pod).stream(),
+                        PodContainer.ephemeralContainers(pod).stream());
+        for (var container : containers.toList()) {
+            var mounts = container.spec().getVolumeMounts();
+            var all = mounts.stream().map(AtomicWriterVolumePlugin::mountPoint).toList();
+            for (var mount : mounts) {
+                if (mount.getName().equals(setup.volume().getName())) {
+                    for (var nested : directlyInside(mountPoint(mount), all)) {
+                        DirectoryModes.create(root.resolve(nested), DirectoryModes.PUBLIC);
+                    }
+                }
+            }
+        }
+    }
+
+    /** The path is absolute before it is normalized, so that no {@code ..} remains. */
+    private static Path mountPoint(VolumeMount mount) {
+        return Path.of("/", mount.getMountPath()).normalize();
+    }
+
+    /**
+     * Returns the relative paths of the mount points whose closest parent mount is {@code outer}.
+     */
+    private static List<Path> directlyInside(Path outer, List<Path> mountPoints) {
+        var inside = mountPoints.stream().filter(path -> isBelow(path, outer)).toList();
+        return inside.stream()
+                .filter(path -> inside.stream().noneMatch(other -> isBelow(path, other)))
+                .map(outer::relativize)
+                .toList();
+    }
+
+    private static boolean isBelow(Path path, Path parent) {
+        return path.startsWith(parent) && !path.equals(parent);
+    }
+
+    @Override
+    public void refresh(VolumeSetupContext setup) throws IOException {
+        prepare(setup);
+    }
+
+    @Override
+    public boolean outlivesItsSource() {
+        return true;
     }
 
     @Override

@@ -25,19 +25,22 @@ record ClaimResolver(PersistentVolumeReader claims) {
                 || name.isEmpty()
                 || claim.getStatus() == null
                 || !"Bound".equals(claim.getStatus().getPhase())) {
-            throw PodConfigException.of(
-                    "error processing PVC %s/%s: PVC is not bound"
-                            .formatted(meta.getNamespace(), meta.getName()));
+            throw unusable(meta.getNamespace(), meta.getName(), "PVC is not bound");
         }
         var volume = claims.volume(name);
         if (volume == null) {
-            throw PodConfigException.notFound("persistentvolume", name);
+            throw unusable(
+                    meta.getNamespace(),
+                    meta.getName(),
+                    "failed to fetch PV %1$s from API server: persistentvolumes \"%1$s\" not found"
+                            .formatted(name));
         }
         var holder = volume.getSpec().getClaimRef();
         if (holder == null || !Objects.equals(holder.getUid(), meta.getUid())) {
-            throw PodConfigException.of(
-                    "PV %s is bound to a different claim than %s/%s"
-                            .formatted(name, meta.getNamespace(), meta.getName()));
+            throw unusable(
+                    meta.getNamespace(),
+                    meta.getName(),
+                    "PV %s is bound to a different claim".formatted(name));
         }
         return volume;
     }
@@ -47,12 +50,16 @@ record ClaimResolver(PersistentVolumeReader claims) {
         var name = Objects.requireNonNull(PodVolumeClaims.name(user, volume));
         var claim = claims.claim(pod.getNamespace(), name);
         if (claim == null) {
-            throw PodConfigException.notFound("persistentvolumeclaim", name);
+            throw unusable(
+                    pod.getNamespace(),
+                    name,
+                    "failed to fetch PVC from API server: persistentvolumeclaims \"%s\" not found"
+                            .formatted(name));
         }
-        if (OwnerReferences.isTerminating(claim)) {
-            throw PodConfigException.of(
-                    "can't start pod because PVC %s/%s is being deleted"
-                            .formatted(pod.getNamespace(), name));
+        // The finalizer keeps the claim for as long as this Pod exists.
+        if (OwnerReferences.isTerminating(claim)
+                && !claim.getFinalizers().contains("kubernetes.io/pvc-protection")) {
+            throw unusable(pod.getNamespace(), name, "PVC is being deleted");
         }
         if (volume.getEphemeral() != null
                 && claim.getMetadata().getOwnerReferences().stream()
@@ -63,5 +70,10 @@ record ClaimResolver(PersistentVolumeReader claims) {
                                     pod.getNamespace(), name, pod.getNamespace(), pod.getName()));
         }
         return claim;
+    }
+
+    private static PodConfigException unusable(String namespace, String claim, String why) {
+        return PodConfigException.of(
+                "error processing PVC %s/%s: %s".formatted(namespace, claim, why));
     }
 }

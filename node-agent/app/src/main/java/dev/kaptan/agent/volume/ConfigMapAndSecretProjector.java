@@ -37,7 +37,10 @@ record ConfigMapAndSecretProjector(ConfigMapAndSecretSource configSource, String
     List<VolumeFile> configMap(KeySelection selection) {
         var found = configSource.configMap(namespace, selection.name());
         require(found, "configmap", selection);
-        return files(found == null ? Map.of() : bytes(found), selection, "configmap");
+        return files(
+                found == null ? Map.of() : bytes(found),
+                selection,
+                "configmap references non-existent config key: ");
     }
 
     List<VolumeFile> secret(KeySelection selection) {
@@ -47,7 +50,7 @@ record ConfigMapAndSecretProjector(ConfigMapAndSecretSource configSource, String
         if (found != null && found.getData() != null) {
             found.getData().forEach((key, value) -> data.put(key, decode(value)));
         }
-        return files(data, selection, "secret");
+        return files(data, selection, "references non-existent secret key: ");
     }
 
     String configMapVersion(String name) {
@@ -81,7 +84,7 @@ record ConfigMapAndSecretProjector(ConfigMapAndSecretSource configSource, String
     }
 
     private static List<VolumeFile> files(
-            Map<String, byte[]> data, KeySelection selection, String kind) {
+            Map<String, byte[]> data, KeySelection selection, String missingKey) {
         var items = selection.items();
         if (items == null || items.isEmpty()) {
             return data.entrySet().stream()
@@ -96,9 +99,7 @@ record ConfigMapAndSecretProjector(ConfigMapAndSecretSource configSource, String
                 int mode = item.getMode() == null ? selection.mode() : item.getMode();
                 files.add(new VolumeFile(item.getPath(), content, mode));
             } else if (selection.mustExist()) {
-                throw PodConfigException.of(
-                        "%s references non-existent %s key: %s"
-                                .formatted(kind, kind, item.getKey()));
+                throw PodConfigException.of(missingKey + item.getKey());
             }
         }
         return files;

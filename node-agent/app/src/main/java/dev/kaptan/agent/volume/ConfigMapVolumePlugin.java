@@ -2,6 +2,8 @@ package dev.kaptan.agent.volume;
 
 import io.fabric8.kubernetes.api.model.Volume;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The {@code configMap} volume plugin: one file for each key. */
@@ -19,6 +21,11 @@ final class ConfigMapVolumePlugin extends AtomicWriterVolumePlugin {
     @Override
     public boolean handles(Volume volume) {
         return volume.getConfigMap() != null;
+    }
+
+    @Override
+    void createRoot(Path root) throws IOException {
+        DirectoryModes.create(root, 0777); // the kubelet keeps only this type on disk
     }
 
     @Override

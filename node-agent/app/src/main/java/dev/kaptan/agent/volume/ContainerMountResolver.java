@@ -12,20 +12,29 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeDevice;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Determines a container's mounts and block devices. Mounts include its volumes and kubelet-managed
  * files such as {@code /etc/hosts}.
  */
 public final class ContainerMountResolver {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerMountResolver.class);
+
     private static final String DEFAULT_TERMINATION_LOG = "/dev/termination-log";
 
     private final VolumeManager volumes;
@@ -62,10 +71,10 @@ public final class ContainerMountResolver {
         for (var mount : container.spec().getVolumeMounts()) {
             var subPath =
                     directories.subPath(uid, mount.getName(), container.name(), mounts.size());
-            mounts.add(mount(pod, mount, env, subPath));
+            mounts.add(mount(pod, container, mount, env, subPath));
         }
         addNodeDirectories(mounts);
-        addManagedFiles(pod, mounts);
+        addManagedFiles(pod, container, mounts);
         var path = container.spec().getTerminationMessagePath();
         mounts.add(
                 Mount.readWrite(
@@ -93,12 +102,19 @@ public final class ContainerMountResolver {
         return path.startsWith("/") ? path : "/" + path;
     }
 
-    private Mount mount(Pod pod, VolumeMount mount, Map<String, String> env, Path target) {
+    private Mount mount(
+            Pod pod,
+            PodContainer container,
+            VolumeMount mount,
+            Map<String, String> env,
+            Path target) {
         var volume = volume(pod, mount.getName());
         boolean readOnly = volumes.readOnly(volume);
-        boolean mayCreate = volume.getImage() == null; // even in a ConfigMap, as the kubelet does
-        var path =
-                resolveSubPath(volumes.path(pod, volume), subPath(mount, env), target, mayCreate);
+        var path = volumes.path(pod, volume);
+        var subPath = subPath(mount, env);
+        if (!subPath.isEmpty()) {
+            path = mountSubPath(container, volume, path, subPath, target);
+        }
         return new Mount(
                 path.toString(),
                 absolute(mount.getMountPath()),
@@ -114,30 +130,66 @@ public final class ContainerMountResolver {
                 .orElseThrow(() -> PodConfigException.of("volume \"" + name + "\" not found"));
     }
 
-    private static @Nullable String subPath(VolumeMount mount, Map<String, String> env) {
-        if (mount.getSubPathExpr() == null || mount.getSubPathExpr().isEmpty()) {
-            return mount.getSubPath();
-        }
-        var expanded = VariableExpansion.expand(mount.getSubPathExpr(), env);
-        if (expanded.contains("$(")) {
+    private static String subPath(VolumeMount mount, Map<String, String> env) {
+        var expression = mount.getSubPathExpr();
+        var path =
+                expression == null || expression.isEmpty()
+                        ? Objects.requireNonNullElse(mount.getSubPath(), "")
+                        : expand(expression, env);
+        if (path.startsWith("/")) {
             throw PodConfigException.of(
-                    "subPathExpr \"%s\" names a variable that is not set"
-                            .formatted(mount.getSubPathExpr()));
+                    "error SubPath `%s` must not be an absolute path".formatted(path));
         }
-        return expanded;
+        if (Arrays.asList(path.split("/")).contains("..")) {
+            throw PodConfigException.of(
+                    "unable to provision SubPath `%s`: must not contain '..'".formatted(path));
+        }
+        return path;
     }
 
-    private static Path resolveSubPath(
-            Path volume, @Nullable String subPath, Path target, boolean mayCreate) {
-        if (subPath == null || subPath.isEmpty()) {
-            return volume;
+    /** Rejects an empty variable too, which would mount the parent with the data of other Pods. */
+    private static String expand(String expression, Map<String, String> env) {
+        var missing = new TreeSet<String>();
+        var path =
+                VariableExpansion.expand(
+                        expression,
+                        name -> {
+                            var value = env.getOrDefault(name, "");
+                            if (value.isEmpty()) {
+                                missing.add(name);
+                            }
+                            return value;
+                        });
+        if (!missing.isEmpty()) {
+            throw PodConfigException.of("missing value for " + String.join(", ", missing));
         }
+        return path;
+    }
+
+    /** Like the kubelet, only logs the cause of a failure, which may describe the host's files. */
+    private static Path mountSubPath(
+            PodContainer container, Volume volume, Path root, String subPath, Path target) {
+        boolean mayCreate = volume.getImage() == null; // even in a ConfigMap, as the kubelet does
+        boolean creates = false;
         try {
-            return SubPathMounter.of(volume, subPath, target, mayCreate);
-        } catch (IOException e) {
+            creates = mayCreate && isAbsent(root.resolve(subPath));
+            return SubPathMounter.of(root, subPath, target, mayCreate);
+        } catch (IOException | PodConfigException | InvalidPathException e) {
+            LOG.warn("Failed to mount a subPath at {}: {}", target, e.toString());
             throw PodConfigException.of(
-                    "failed to prepare subPath \"%s\": %s".formatted(subPath, e.getMessage()));
+                    "failed to %s for volumeMount \"%s\" of container \"%s\""
+                            .formatted(
+                                    creates ? "create subPath directory" : "prepare subPath",
+                                    volume.getName(),
+                                    container.name()));
         }
+    }
+
+    /** Returns whether a path is missing, and not because one of its parents is a file. */
+    private static boolean isAbsent(Path path) {
+        return Files.notExists(path)
+                && Stream.iterate(path, Objects::nonNull, Path::getParent)
+                        .noneMatch(Files::isRegularFile);
     }
 
     private static Mount.Propagation propagation(VolumeMount mount) {
@@ -150,16 +202,29 @@ public final class ContainerMountResolver {
 
     /**
      * Mounts /etc/hosts, /etc/resolv.conf and /etc/hostname, unless a volume uses the same path.
+     * The last two are read-only with the root file system, because upstream leaves them to the
+     * runtime.
      */
-    private void addManagedFiles(Pod pod, List<Mount> mounts) {
+    private void addManagedFiles(Pod pod, PodContainer container, List<Mount> mounts) {
         var uid = PodAccessors.uid(pod);
         add(mounts, Mount.readWrite(directories.hosts(uid).toString(), "/etc/hosts"));
-        add(mounts, Mount.readWrite(directories.resolvConf(uid).toString(), "/etc/resolv.conf"));
-        add(mounts, Mount.readWrite(directories.hostname(uid).toString(), "/etc/hostname"));
+        var security = container.spec().getSecurityContext();
+        boolean readOnly =
+                security != null && Boolean.TRUE.equals(security.getReadOnlyRootFilesystem());
+        add(mounts, file(directories.resolvConf(uid), "/etc/resolv.conf", readOnly));
+        add(mounts, file(directories.hostname(uid), "/etc/hostname", readOnly));
+    }
+
+    private static Mount file(Path file, String containerPath, boolean readOnly) {
+        return new Mount(file.toString(), containerPath, readOnly, Mount.Propagation.NONE, false);
     }
 
     private static void add(List<Mount> mounts, Mount own) {
-        if (mounts.stream().noneMatch(m -> m.containerPath().equals(own.containerPath()))) {
+        if (mounts.stream()
+                .noneMatch(m ->
+                        Path.of(m.containerPath())
+                                .normalize()
+                                .equals(Path.of(own.containerPath())))) {
             mounts.add(own);
         }
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.runtime.host.HostMounts;
 
@@ -46,8 +47,9 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
-        var ready = directories.readyMarker(setup.uid(), directory(), setup.volume().getName());
+        var ready = directories.pluginState(setup.uid(), directory(), setup.volume().getName());
         if (Files.exists(ready)
+                && Files.isDirectory(path)
                 && (Files.readString(ready).equals(ON_DISK) || HostMounts.isMountPoint(path))) {
             return;
         }
@@ -71,7 +73,12 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
             HugetlbfsMounter.mount(setup.pod(), medium, limit(setup.volume()), path);
             return false;
         }
-        return !medium.equals("Memory") || !mountTmpfs(setup, path);
+        return switch (medium) {
+            case "" -> true;
+            case "Memory" -> !mountTmpfs(setup, path);
+            default ->
+                    throw PodConfigException.of("unknown storage medium \"%s\"".formatted(medium));
+        };
     }
 
     private static boolean mountTmpfs(VolumeSetupContext setup, Path path) throws IOException {
@@ -79,7 +86,8 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         var failure = TmpfsMounter.mount(path, size);
         if (failure != null) {
             setup.warnings()
-                    .add(
+                    .accept(
+                            "VolumeNotInMemory",
                             "volume \"%s\" is on disk, not in memory: %s"
                                     .formatted(setup.volume().getName(), failure));
         }

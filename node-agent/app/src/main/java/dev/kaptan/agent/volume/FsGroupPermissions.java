@@ -42,19 +42,6 @@ record FsGroupPermissions(int gid) {
         }
     }
 
-    /**
-     * Grants the group read access to a directory and the symlinks directly in it, without
-     * recursing.
-     */
-    void grantReadShallow(Path directory) throws IOException {
-        grantInPod(directory, READ);
-        try (var entries = Files.newDirectoryStream(directory, Files::isSymbolicLink)) {
-            for (var link : entries) {
-                grantInPod(link, READ);
-            }
-        }
-    }
-
     /** Grants the group write access to the new directory of an {@code emptyDir}. */
     void grantWriteInPod(Path directory) throws IOException {
         grantInPod(directory, READ_WRITE);

@@ -16,6 +16,7 @@ final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var source = claimed.spec().getHostPath();
-        return HostPathTypeChecker.prepare(Path.of(source.getPath()), source.getType());
+        return HostPathTypeChecker.prepare(
+                Path.of(source.getPath()), source.getType(), claimed.remount());
     }
 }

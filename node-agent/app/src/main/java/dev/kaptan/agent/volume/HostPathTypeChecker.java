@@ -1,5 +1,7 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.reference.PodConfigException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -12,7 +14,7 @@ import java.nio.file.Path;
  */
 final class HostPathTypeChecker {
     private static final int FILE_MODE = 0644;
-    private static final int DIRECTORY_MODE = 0755;
+
     private static final int TYPE_BITS = 0170000;
     private static final int SOCKET = 0140000;
     private static final int CHARACTER_DEVICE = 0020000;
@@ -20,12 +22,19 @@ final class HostPathTypeChecker {
 
     private HostPathTypeChecker() {}
 
-    static Path prepare(Path path, @Nullable String hostPathType) throws IOException {
-        var type = hostPathType == null ? "" : hostPathType;
+    /**
+     * Prepares a path and returns it.
+     *
+     * @param remount whether the Pod has passed the check before. The kubelet checks only once, and
+     *     its runtime replaces a path that has disappeared with a directory.
+     */
+    static Path prepare(Path path, @Nullable String hostPathType, boolean remount)
+            throws IOException {
+        var type = hostPathType == null || remount ? "" : hostPathType;
         switch (type) {
             case "" -> {
                 if (!Files.exists(path)) {
-                    Files.createDirectories(path); // as the engine would for a bind mount
+                    createDirectory(path);
                 }
             }
             case "DirectoryOrCreate" -> createDirectory(path);
@@ -36,21 +45,23 @@ final class HostPathTypeChecker {
             case "CharDevice" ->
                     require(kind(path) == CHARACTER_DEVICE, path, "a character device");
             case "BlockDevice" -> require(kind(path) == BLOCK_DEVICE, path, "a block device");
-            default -> throw VolumeException.of("hostPath type '" + type + "' is unknown");
+            default -> throw PodConfigException.of("hostPath type '" + type + "' is unknown");
         }
         return path;
     }
 
     private static void createDirectory(Path path) throws IOException {
         if (!Files.exists(path)) {
-            Files.createDirectories(path);
-            AtomicWriter.setMode(path, DIRECTORY_MODE);
+            DirectoryModes.create(path, DirectoryModes.PUBLIC);
         }
         require(Files.isDirectory(path), path, "a directory");
     }
 
     private static void createFile(Path path) throws IOException {
         if (!Files.exists(path)) {
+            if (!Files.isDirectory(path.resolveSibling(""))) {
+                throw PodConfigException.of("open %s: no such file or directory".formatted(path));
+            }
             Files.createFile(path);
             AtomicWriter.setMode(path, FILE_MODE);
         }
@@ -71,7 +82,7 @@ final class HostPathTypeChecker {
 
     private static void require(boolean met, Path path, String what) {
         if (!met) {
-            throw VolumeException.of(
+            throw PodConfigException.of(
                     "hostPath type check failed: %s is not %s".formatted(path, what));
         }
     }

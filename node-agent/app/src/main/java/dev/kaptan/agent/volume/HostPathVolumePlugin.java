@@ -37,7 +37,7 @@ final class HostPathVolumePlugin implements VolumePlugin {
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
         redirects.createFor(path);
-        var created = HostPathTypeChecker.prepare(path, setup.volume().getHostPath().getType());
+        HostPathTypeChecker.prepare(path, setup.volume().getHostPath().getType(), setup.remount());
         if (kubelet.contains(path) && propagates(setup.pod(), setup.volume())) {
             kubelet.makeSharedMount();
         }

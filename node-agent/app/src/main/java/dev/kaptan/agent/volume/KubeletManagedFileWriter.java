@@ -34,21 +34,29 @@ public final class KubeletManagedFileWriter {
     }
 
     /**
-     * Writes a Pod's hosts, resolv.conf and hostname files. Returns warnings about DNS settings
-     * that exceed the resolver's limits.
+     * Writes a Pod's files before a container starts. As upstream, hosts is written each time, and
+     * resolv.conf and hostname once for each sandbox, so that changes by containers stay. Returns
+     * warnings about DNS settings that exceed the resolver's limits.
      *
      * @param hostname the Pod's hostname without its domain
      * @param ips the Pod IPs; empty for Pods on the host network
      */
-    public List<String> write(Pod pod, String hostname, List<String> ips) {
+    public List<String> write(Pod pod, String sandboxId, String hostname, List<String> ips) {
         var uid = PodAccessors.uid(pod);
         try {
             Files.createDirectories(directories.of(uid));
             writeReadable(directories.hosts(uid), hosts(pod, hostname, ips));
-            var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
+            var cluster = dns.get();
+            var desired = ResolvConf.of(pod, readHost("resolv.conf"), cluster);
             var fitting = desired.truncated();
-            writeReadable(directories.resolvConf(uid), fitting.text());
-            writeReadable(directories.hostname(uid), hostname(pod, hostname) + "\n");
+            // Unlike a kubelet's, the cluster DNS servers can change during a sandbox's life.
+            var version = sandboxId + " " + cluster.servers();
+            var marker = directories.sandboxMarker(uid);
+            if (!Files.exists(marker) || !Files.readString(marker).equals(version)) {
+                writeReadable(directories.resolvConf(uid), fitting.text());
+                writeReadable(directories.hostname(uid), hostname(pod, hostname) + "\n");
+                Files.writeString(marker, version);
+            }
             return fitting.truncationWarnings(desired);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

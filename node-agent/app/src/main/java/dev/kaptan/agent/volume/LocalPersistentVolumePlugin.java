@@ -28,7 +28,10 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
     public Path prepare(BoundClaim claimed) throws IOException {
         var path = Path.of(claimed.spec().getLocal().getPath());
         if (!Files.exists(path)) {
-            throw PodConfigException.of("path \"%s\" does not exist".formatted(path));
+            throw VolumeException.of(
+                    "NewMounter initialization",
+                    claimed.volume().getMetadata().getName(),
+                    PodConfigException.of("path \"%s\" does not exist".formatted(path)));
         }
         if (claimed.isBlock()) {
             if (!HostPathTypeChecker.isBlockDevice(path)) {
@@ -37,7 +40,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
             return path;
         }
         var group = FsGroupOwnershipChanger.of(claimed.pod());
-        if (group != null) {
+        if (group != null && !claimed.readOnly()) {
             group.apply(path);
         }
         return path;

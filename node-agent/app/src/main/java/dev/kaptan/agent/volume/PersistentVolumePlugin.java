@@ -21,9 +21,14 @@ interface PersistentVolumePlugin {
      * A Pod's PersistentVolumeClaim with its bound volume.
      *
      * @param readOnly whether the Pod uses it read-only
+     * @param remount whether this agent has set it up for the Pod before
      */
     record BoundClaim(
-            Pod pod, PersistentVolumeClaim claim, PersistentVolume volume, boolean readOnly) {
+            Pod pod,
+            PersistentVolumeClaim claim,
+            PersistentVolume volume,
+            boolean readOnly,
+            boolean remount) {
 
         PersistentVolumeSpec spec() {
             return volume.getSpec();

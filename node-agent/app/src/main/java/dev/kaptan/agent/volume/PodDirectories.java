@@ -63,8 +63,8 @@ public final class PodDirectories {
         return of(uid).resolve("volumes").resolve(type).resolve(name);
     }
 
-    /** Returns the marker file that exists once an {@code emptyDir} is fully set up. */
-    Path readyMarker(String uid, String type, String name) {
+    /** Returns the file in which a plugin keeps the state of a volume. */
+    Path pluginState(String uid, String type, String name) {
         return of(uid).resolve("plugins").resolve(type).resolve(name);
     }
 
@@ -89,6 +89,11 @@ public final class PodDirectories {
 
     public Path resolvConf(String uid) {
         return of(uid).resolve("resolv.conf");
+    }
+
+    /** Returns the file that records for which sandbox {@link #resolvConf} was written. */
+    Path sandboxMarker(String uid) {
+        return of(uid).resolve("sandbox");
     }
 
     public Path hostname(String uid) {

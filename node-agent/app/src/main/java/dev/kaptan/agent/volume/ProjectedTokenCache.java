@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Caches service account tokens, and requests a new one after 80% of a token's lifetime or after a
- * day. In a terminating namespace, which rejects every request, a Pod keeps the tokens that it has
- * and requests no more.
+ * day. If that fails, a token is used until it expires. In a terminating namespace, which rejects
+ * every request, a Pod keeps the tokens that it has and requests no more.
  */
 public final class ProjectedTokenCache implements TokenSource {
     private static final Duration MAX_AGE = Duration.ofHours(24);
@@ -49,6 +49,9 @@ public final class ProjectedTokenCache implements TokenSource {
                 return fresh;
             } catch (RuntimeException e) {
                 if (!FailureMessage.isNamespaceTerminating(e)) {
+                    if (token != null && clock.instant().isBefore(token.expiresAt())) {
+                        return token;
+                    }
                     throw e;
                 }
                 finalRejections.put(key.uid(), e);

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.VolumeProjection;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 
@@ -49,11 +50,20 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
         var projected = setup.volume().getProjected();
         int mode = mode(projected.getDefaultMode());
         var files = new ArrayList<VolumeFile>();
+        var errors = new LinkedHashSet<String>();
         long bytes = 0;
         for (var source : projected.getSources()) {
-            var more = files(setup, source, mode);
+            List<VolumeFile> more = List.of();
+            try {
+                more = files(setup, source, mode);
+            } catch (PodConfigException e) {
+                errors.add(e.getMessage());
+            }
             bytes = VolumeFile.addChecked(bytes, more);
             files.addAll(more);
+        }
+        if (!errors.isEmpty()) {
+            throw PodConfigException.of(errors.size() == 1 ? errors.getFirst() : errors.toString());
         }
         return files;
     }
@@ -85,7 +95,7 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
         if (source.getClusterTrustBundle() != null) {
             var bundle = source.getClusterTrustBundle();
             return List.of(
-                    VolumeFile.of(bundle.getPath(), certificates.trustAnchors(bundle), mode));
+                    credential(setup, bundle.getPath(), certificates.trustAnchors(bundle), mode));
         }
         if (source.getPodCertificate() != null) {
             return certificates
@@ -108,9 +118,9 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     /**
-     * Creates the file of a token or key. If all containers run as one user, that user owns it. If
-     * the user or fsGroup is known, only they can read it, regardless of the volume's mode
-     * (kubernetes/kubernetes#82573).
+     * Creates the file of a token, key or trust bundle. If all containers run as one user, that
+     * user owns it. If the user or fsGroup is known, only they can read it, regardless of the
+     * volume's mode (kubernetes/kubernetes#82573).
      */
     private static VolumeFile credential(
             VolumeSetupContext setup, String path, String content, int mode) {

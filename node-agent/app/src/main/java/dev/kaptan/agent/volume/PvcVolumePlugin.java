@@ -7,12 +7,14 @@ import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.agent.volume.PersistentVolumePlugin.BoundClaim;
 import dev.kaptan.client.volume.PodVolumeClaims;
+import dev.kaptan.service.DurableFiles;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ import java.util.stream.Stream;
  * the Pod keeps the data.
  */
 final class PvcVolumePlugin implements VolumePlugin {
+    /** The annotation of a PersistentVolume whose users get a supplemental group. */
+    private static final String GID = "pv.beta.kubernetes.io/gid";
+
     private final PodDirectories directories;
     private final PersistentVolumeReader claims;
     private final List<PersistentVolumePlugin> types;
@@ -64,16 +69,48 @@ final class PvcVolumePlugin implements VolumePlugin {
         if (isReady(link)) {
             return;
         }
-        var resolver = new ClaimResolver(claims);
-        var claim = resolver.claim(setup.pod(), setup.volume());
-        requireSameMode(setup, claim);
-        var claimed =
-                new BoundClaim(
-                        setup.pod(), claim, resolver.volume(claim), readOnly(setup.volume()));
-        var hostPath = type(claimed.volume()).prepare(claimed);
+        var claimed = resolve(setup);
+        Path hostPath;
+        try {
+            hostPath = type(claimed.volume()).prepare(claimed);
+        } catch (IOException | PodConfigException | KubernetesClientException e) {
+            throw VolumeException.setUp(claimed.volume().getMetadata().getName(), e);
+        }
+        var gid = claimed.volume().getMetadata().getAnnotations().getOrDefault(GID, "");
+        if (gid.matches("[0-9]{1,10}")) {
+            var file = groupFile(setup.pod(), setup.volume());
+            Files.createDirectories(file.getParent());
+            DurableFiles.write(file, gid);
+        }
         Files.createDirectories(link.getParent());
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, hostPath);
+    }
+
+    private BoundClaim resolve(VolumeSetupContext setup) {
+        try {
+            var resolver = new ClaimResolver(claims);
+            var claim = resolver.claim(setup.pod(), setup.volume());
+            requireSameMode(setup, claim);
+            return new BoundClaim(
+                    setup.pod(),
+                    claim,
+                    resolver.volume(claim),
+                    readOnly(setup.volume()),
+                    setup.remount());
+        } catch (PodConfigException e) {
+            throw VolumeException.unresolved(setup.volume().getName(), e);
+        }
+    }
+
+    @Override
+    public List<Long> supplementalGroups(Pod pod, Volume volume) throws IOException {
+        var file = groupFile(pod, volume);
+        return Files.exists(file) ? List.of(Long.valueOf(Files.readString(file))) : List.of();
+    }
+
+    private Path groupFile(Pod pod, Volume volume) {
+        return directories.pluginState(PodAccessors.uid(pod), directory(), volume.getName());
     }
 
     /**
@@ -151,7 +188,9 @@ final class PvcVolumePlugin implements VolumePlugin {
         var volume = claim == null ? null : claims.volume(claim.getSpec().getVolumeName());
         if (claim != null && volume != null) {
             type(volume)
-                    .refresh(new BoundClaim(setup.pod(), claim, volume, readOnly(setup.volume())));
+                    .refresh(
+                            new BoundClaim(
+                                    setup.pod(), claim, volume, readOnly(setup.volume()), true));
         }
     }
 

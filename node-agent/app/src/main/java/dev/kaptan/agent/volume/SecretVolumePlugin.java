@@ -3,6 +3,7 @@ package dev.kaptan.agent.volume;
 import io.fabric8.kubernetes.api.model.Volume;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -26,12 +27,9 @@ final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     @Override
-    public void prepare(VolumeSetupContext setup) throws IOException {
-        var path = path(setup.pod(), setup.volume());
-        var files = files(setup);
-        TmpfsMounter.mount(
-                path, null); // if the mount fails, the directory's permissions must suffice
-        new AtomicWriter(path).write(files, FsGroupPermissions.of(setup.pod()));
+    void createRoot(Path root) throws IOException {
+        super.createRoot(root);
+        TmpfsMounter.mount(root, null); // if it fails, the Pods' private directory must suffice
     }
 
     @Override

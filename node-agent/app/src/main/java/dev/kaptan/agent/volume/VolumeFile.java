@@ -5,6 +5,7 @@ import dev.kaptan.agent.reference.PodConfigException;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,9 +24,10 @@ record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
 
     VolumeFile {
         if (path.startsWith("/") || Arrays.asList(path.split("/")).contains("..")) {
-            throw VolumeException.of(
+            throw PodConfigException.of(
                     "path '%s' must be relative and must not contain '..'".formatted(path));
         }
+        path = Path.of(path).normalize().toString();
     }
 
     VolumeFile(String path, byte[] content, int mode) {

@@ -27,6 +27,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Sets up, refreshes and removes Pod volumes, using a {@link VolumePlugin} for each type. */
@@ -40,6 +43,9 @@ public final class VolumeManager {
     private final CsiMounter drivers;
     private final ImageVolumeStore images;
     private final VolumeOperationListener listener;
+
+    /** The names of the volumes that have been set up, by Pod UID. */
+    private final Map<String, Set<String>> mounted = new ConcurrentHashMap<>();
 
     /**
      * @param configSource reads ConfigMaps and Secrets for Pods that are starting
@@ -63,43 +69,46 @@ public final class VolumeManager {
     }
 
     /**
-     * Sets up missing volumes from the current API objects. Idempotent. Returns warnings about
-     * volumes that differ from their spec.
+     * Sets up the volumes that containers use, from the current API objects. Idempotent. A volume
+     * that cannot be updated keeps its files.
      *
+     * @param warnings receives the reason and message of each warning Event
      * @throws VolumeException for the first volume that cannot be set up
      */
-    public List<String> prepare(Pod pod, PodAddresses addresses) {
-        var warnings = new ArrayList<String>();
-        for (var setup : setups(pod, addresses, configSource, warnings)) {
-            run(setup, VolumePlugin::prepare);
-        }
-        return warnings;
+    public void prepare(Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {
+        forEach(
+                pod,
+                addresses,
+                configSource,
+                warnings,
+                setup -> {
+                    try {
+                        run(setup, VolumePlugin::prepare);
+                    } catch (VolumeException e) {
+                        if (!setup.remount() || !plugins.of(setup.volume()).outlivesItsSource()) {
+                            throw e;
+                        }
+                        e.report(warnings);
+                    }
+                });
     }
 
     /**
      * Updates the volumes of a running Pod. Continues after a failed volume, so that the service
      * account token, usually the last volume, is still renewed.
      */
-    public List<String> refresh(Pod pod, PodAddresses addresses) {
-        var warnings = new ArrayList<String>();
-        @Nullable RuntimeException failure = null;
-        for (var setup :
-                setups(pod, addresses, watcher.watchFor(PodAccessors.uid(pod)), warnings)) {
-            try {
-                run(setup, VolumePlugin::refresh);
-            } catch (RuntimeException e) {
-                failure = failure == null ? e : failure;
-            }
-        }
-        if (failure != null) {
-            throw failure;
-        }
-        return warnings;
+    public void refresh(Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {
+        forEach(
+                pod,
+                addresses,
+                watcher.watchFor(PodAccessors.uid(pod)),
+                warnings,
+                setup -> run(setup, VolumePlugin::refresh));
     }
 
     /** Returns whether any of the Pod's volumes needs periodic {@link #refresh} calls. */
     public boolean needsRefresh(Pod pod) {
-        return pod.getSpec().getVolumes().stream()
+        return PodAccessors.usedVolumes(pod).stream()
                 .anyMatch(volume -> plugins.of(volume).needsRefresh());
     }
 
@@ -112,7 +121,7 @@ public final class VolumeManager {
         var sources =
                 new ConfigMapAndSecretProjector(
                         watcher.watchFor(PodAccessors.uid(pod)), pod.getMetadata().getNamespace());
-        return pod.getSpec().getVolumes().stream()
+        return PodAccessors.usedVolumes(pod).stream()
                 .flatMap(volume -> plugins.of(volume).sourceVersions(sources, volume).stream())
                 .toList();
     }
@@ -121,13 +130,26 @@ public final class VolumeManager {
         void run(VolumePlugin plugin, VolumeSetupContext setup) throws IOException;
     }
 
-    private List<VolumeSetupContext> setups(
-            Pod pod, PodAddresses addresses, ConfigMapAndSecretSource from, List<String> warnings) {
-        createPodDirectory(PodAccessors.uid(pod));
+    private void forEach(
+            Pod pod,
+            PodAddresses addresses,
+            ConfigMapAndSecretSource from,
+            BiConsumer<String, String> warnings,
+            Consumer<VolumeSetupContext> operation) {
+        var uid = PodAccessors.uid(pod);
+        createPodDirectory(uid);
         var sources = new ConfigMapAndSecretProjector(from, pod.getMetadata().getNamespace());
-        return pod.getSpec().getVolumes().stream()
-                .map(volume -> new VolumeSetupContext(pod, volume, addresses, sources, warnings))
-                .toList();
+        var names = mounted.computeIfAbsent(uid, absent -> ConcurrentHashMap.newKeySet());
+        VolumeException.forEachVolume(
+                pod,
+                warnings,
+                volume -> {
+                    boolean remount = names.contains(volume.getName());
+                    operation.accept(
+                            new VolumeSetupContext(
+                                    pod, volume, addresses, sources, remount, warnings));
+                    names.add(volume.getName());
+                });
     }
 
     private void run(VolumeSetupContext setup, VolumeOperation volumeOperation) {
@@ -192,10 +214,13 @@ public final class VolumeManager {
      */
     public String readFile(Pod pod, String volumeName, String file) {
         var volume =
-                pod.getSpec().getVolumes().stream()
+                PodAccessors.usedVolumes(pod).stream()
                         .filter(each -> each.getName().equals(volumeName))
                         .findFirst()
-                        .orElseThrow(() -> PodConfigException.notFound("volume", volumeName));
+                        .orElseThrow(() ->
+                                PodConfigException.of(
+                                        "cannot find the volume \"%s\" referenced by FileKeyRef"
+                                                .formatted(volumeName)));
         try {
             return VolumeFileReader.read(path(pod, volume), file);
         } catch (NoSuchFileException absent) {
@@ -205,6 +230,19 @@ public final class VolumeManager {
                     "cannot read \"%s\" in volume \"%s\": %s"
                             .formatted(file, volumeName, e.getMessage()));
         }
+    }
+
+    /** Returns the groups that the Pod's prepared volumes add to its containers. */
+    public List<Long> supplementalGroups(Pod pod) {
+        var groups = new ArrayList<Long>();
+        try {
+            for (var volume : PodAccessors.usedVolumes(pod)) {
+                groups.addAll(plugins.of(volume).supplementalGroups(pod, volume));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return groups;
     }
 
     /** Returns whether the volume is read-only for containers. */
@@ -255,6 +293,7 @@ public final class VolumeManager {
      */
     public void release(String uid) {
         watcher.release(uid);
+        mounted.remove(uid);
         try {
             if (drivers.hasVolumes(uid)) {
                 HostMounts.unmountBelow(directories.subPaths(uid));

@@ -31,9 +31,17 @@ interface VolumePlugin {
      */
     void prepare(VolumeSetupContext setup) throws IOException;
 
-    /** Like {@link #prepare}; called periodically for a running Pod. */
-    default void refresh(VolumeSetupContext setup) throws IOException {
-        prepare(setup);
+    /** Updates the volume; called periodically for a running Pod. */
+    default void refresh(VolumeSetupContext setup) throws IOException {}
+
+    /** Returns whether containers can still use the volume after a later {@link #prepare} fails. */
+    default boolean outlivesItsSource() {
+        return false;
+    }
+
+    /** Returns the groups that a prepared volume adds to the Pod's containers. */
+    default List<Long> supplementalGroups(Pod pod, Volume volume) throws IOException {
+        return List.of();
     }
 
     /** Returns the host path of a prepared volume. */

@@ -4,10 +4,13 @@ import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.volume.ConfigMapAndSecretProjector.KeySelection;
+import dev.kaptan.client.volume.PodVolumeClaims;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
+
+import java.util.function.BiConsumer;
 
 /** Checks that the objects behind a Pod's volumes exist, without setting the volumes up. */
 public record VolumeReferenceChecker(
@@ -21,18 +24,24 @@ public record VolumeReferenceChecker(
     private static final String ROOT_CA = "kube-root-ca.crt";
 
     /**
-     * Checks all volumes of a Pod.
+     * Checks the volumes that containers use, and reports failures like {@link
+     * VolumeManager#prepare}.
      *
      * @throws VolumeException with the message that setting the volume up would give
      */
-    public void check(Pod pod) {
-        for (var volume : pod.getSpec().getVolumes()) {
-            try {
-                check(pod, volume);
-            } catch (PodConfigException e) {
-                throw VolumeException.setUp(volume.getName(), e);
-            }
-        }
+    public void check(Pod pod, BiConsumer<String, String> warnings) {
+        VolumeException.forEachVolume(
+                pod,
+                warnings,
+                volume -> {
+                    try {
+                        check(pod, volume);
+                    } catch (PodConfigException e) {
+                        throw PodVolumeClaims.name(pod, volume) == null
+                                ? VolumeException.setUp(volume.getName(), e)
+                                : VolumeException.unresolved(volume.getName(), e);
+                    }
+                });
     }
 
     private void check(Pod pod, Volume volume) {

@@ -150,7 +150,8 @@ public final class ContainerStarter {
                             step.round(),
                             image,
                             env,
-                            host.mounts(pod, container, step.attempt(), env));
+                            host.mounts(pod, container, step.attempt(), env),
+                            host.volumeGroups(pod));
             return host.addDevices(specs.of(pod, container, instanceConfig), pod, container);
         } catch (PodConfigException e) {
             throw failed(pod, container, "CreateContainerConfigError", e.getMessage());

@@ -15,6 +15,7 @@ import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -43,8 +44,9 @@ public record LocalPodHost(
     private static final int MAX_TERMINATION_MESSAGE_BYTES = 4096;
 
     @Override
-    public List<String> prepareVolumes(Pod pod, PodAddresses addresses) {
-        return volumes.prepare(pod, addresses);
+    public void prepareVolumes(
+            Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {
+        volumes.prepare(pod, addresses, warnings);
     }
 
     @Override
@@ -53,8 +55,9 @@ public record LocalPodHost(
     }
 
     @Override
-    public List<String> refreshVolumes(Pod pod, PodAddresses addresses) {
-        return volumes.refresh(pod, addresses);
+    public void refreshVolumes(
+            Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {
+        volumes.refresh(pod, addresses, warnings);
     }
 
     @Override
@@ -99,8 +102,13 @@ public record LocalPodHost(
     }
 
     @Override
-    public List<String> writeManagedFiles(Pod pod, List<String> ips) {
-        return files.write(pod, SandboxSpecFactory.hostname(pod), ips);
+    public List<String> writeManagedFiles(Pod pod, Sandbox sandbox) {
+        return files.write(pod, sandbox.id(), SandboxSpecFactory.hostname(pod), sandbox.ips());
+    }
+
+    @Override
+    public List<Long> volumeGroups(Pod pod) {
+        return volumes.supplementalGroups(pod);
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Executes the actions of a Pod's plan, one at a time. */
@@ -140,7 +140,7 @@ public final class PodActionExecutor {
     /** Sets up the Pod's volumes and devices that are not ready yet. */
     private void prepare(Pod pod) {
         try {
-            runVolumeAction(pod, host::prepareVolumes);
+            host.prepareVolumes(pod, addresses(pod), warnings(pod));
         } catch (UncheckedIOException rejected) {
             events.warning(
                     pod,
@@ -169,7 +169,7 @@ public final class PodActionExecutor {
 
     /** Updates the Pod's volumes whose content comes from the API server. */
     void refreshVolumes(Pod pod) {
-        runVolumeAction(pod, host::refreshVolumes);
+        host.refreshVolumes(pod, addresses(pod), warnings(pod));
     }
 
     /**
@@ -204,17 +204,13 @@ public final class PodActionExecutor {
         }
     }
 
-    private void runVolumeAction(Pod pod, BiFunction<Pod, PodAddresses, List<String>> action) {
+    private PodAddresses addresses(Pod pod) {
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
-        var addresses = new PodAddresses(hostIps, PodAccessors.addresses(pod, sandbox, hostIps));
-        try {
-            for (var warning : action.apply(pod, addresses)) {
-                events.warning(pod, null, "VolumeNotInMemory", warning);
-            }
-        } catch (VolumeException e) {
-            events.warning(pod, null, "FailedMount", String.valueOf(e.getMessage()));
-            throw e;
-        }
+        return new PodAddresses(hostIps, PodAccessors.addresses(pod, sandbox, hostIps));
+    }
+
+    private BiConsumer<String, String> warnings(Pod pod) {
+        return (reason, message) -> events.warning(pod, null, reason, message);
     }
 
     private void createSandbox(Pod pod, int attempt) {
@@ -248,7 +244,7 @@ public final class PodActionExecutor {
         recordRestart(observed, name, workerState);
         try {
             sandbox.ips().forEach(address -> requirePolicies(pod, name, address));
-            for (var omission : host.writeManagedFiles(pod, sandbox.ips())) {
+            for (var omission : host.writeManagedFiles(pod, sandbox)) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
             starter.start(pod, container, start, sandbox, target(pod, name, observed));

@@ -10,6 +10,7 @@ import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -30,17 +31,18 @@ import java.util.function.BiConsumer;
 public interface PodHost {
 
     /**
-     * Sets up the Pod's volumes, and returns warnings about those that differ from their spec.
+     * Sets up the volumes that the Pod's containers use.
      *
+     * @param warnings receives the reason and message of each warning Event, also for failures
      * @throws VolumeException for the first volume that cannot be set up
      */
-    List<String> prepareVolumes(Pod pod, PodAddresses addresses);
+    void prepareVolumes(Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings);
 
     /** Returns whether any of the Pod's volumes needs periodic {@link #refreshVolumes} calls. */
     boolean volumesNeedRefresh(Pod pod);
 
-    /** Updates the volumes whose content comes from the API server, and returns warnings. */
-    List<String> refreshVolumes(Pod pod, PodAddresses addresses);
+    /** Updates the volumes whose content comes from the API server. */
+    void refreshVolumes(Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings);
 
     /**
      * Returns the resourceVersions of the ConfigMaps and Secrets that the Pod mounts. From then on,
@@ -81,12 +83,13 @@ public interface PodHost {
     /** Pulls and unpacks an image volume. Reports and fails like {@link #ensureImage}. */
     void ensureImageVolume(Pod pod, Volume volume, BiConsumer<String, String> events);
 
-    /**
-     * Writes the Pod's hosts, resolv.conf and hostname files, and returns warnings about them.
-     *
-     * @param ips the Pod IPs; empty on the host network
-     */
-    List<String> writeManagedFiles(Pod pod, List<String> ips);
+    /** Writes the Pod's hosts, resolv.conf and hostname files, and returns warnings about them. */
+    List<String> writeManagedFiles(Pod pod, Sandbox sandbox);
+
+    /** Returns the supplemental groups that the Pod's PersistentVolumes add to its containers. */
+    default List<Long> volumeGroups(Pod pod) {
+        return List.of();
+    }
 
     /**
      * Returns the mounts of a container instance.

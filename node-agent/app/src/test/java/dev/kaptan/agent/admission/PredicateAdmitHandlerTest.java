@@ -17,8 +17,10 @@ import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeFeatures;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 
 import org.jspecify.annotations.Nullable;
@@ -356,5 +358,22 @@ class PredicateAdmitHandlerTest {
     private static long cpu(Pod pod) {
         var requests = pod.getSpec().getContainers().getFirst().getResources().getRequests();
         return ResourceLists.resources(requests).cpuMillis();
+    }
+
+    @Test
+    void admitsStrictGroupsOnlyIfTheNodeHasTheFeature() {
+        var strict = new PodSecurityContextBuilder().withSupplementalGroupsPolicy("Strict").build();
+        var first = bind("a", Map.of());
+        first.getSpec().setSecurityContext(strict);
+        assertThat(admitHandler.admit(first))
+                .isEqualTo(
+                        new Rejected(
+                                "SupplementalGroupsPolicyNotSupported",
+                                "SupplementalGroupsPolicy=Strict is not supported in this node"));
+
+        known.getStatus().setFeatures(new NodeFeatures(true));
+        var second = bind("b", Map.of());
+        second.getSpec().setSecurityContext(strict);
+        assertThat(admitHandler.admit(second)).isEqualTo(new Admitted());
     }
 }

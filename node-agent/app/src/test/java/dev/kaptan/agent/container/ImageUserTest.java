@@ -32,7 +32,7 @@ class ImageUserTest {
         var profiles = new SeccompProfileLoader(Path.of("seccomp"), true);
         return new SecurityContextMerger(
                         pod, PodContainer.mainContainers(pod).getFirst(), image, profiles)
-                .merge();
+                .merge(List.of());
     }
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ class ImageUserTest {
     @ParameterizedTest
     @ValueSource(strings = {"1", "0100", "+7", "1000:0", "2147483647"})
     void runAsNonRootAcceptsOrdinaryUids(String user) {
-        assertThat(merged(user, NON_ROOT).runAsUser()).isNull();
+        assertThat(merged(user, NON_ROOT).runAsUser()).isPositive();
     }
 
     @ParameterizedTest
@@ -70,9 +70,13 @@ class ImageUserTest {
         "app:5,, app",
         "99999999999999999999,, 99999999999999999999"
     })
-    void runAsGroupAloneKeepsTheUserOfTheImage(String user, Long uid, String name) {
-        var security = merged(user, new PodSecurityContextBuilder().withRunAsGroup(9L).build());
-        assertThat(security.runAsUser()).isEqualTo(uid);
-        assertThat(security.runAsUsername()).isEqualTo(name);
+    void passesTheUserOfTheImageWithoutItsGroup(String user, Long uid, String name) {
+        for (var group : new Long[] {null, 9L}) {
+            var security =
+                    merged(user, new PodSecurityContextBuilder().withRunAsGroup(group).build());
+            assertThat(security.runAsUser()).isEqualTo(uid);
+            assertThat(security.runAsUsername()).isEqualTo(name);
+            assertThat(security.runAsGroup()).isEqualTo(group);
+        }
     }
 }

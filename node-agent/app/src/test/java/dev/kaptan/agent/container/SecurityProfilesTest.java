@@ -11,6 +11,8 @@ import dev.kaptan.runtime.SecurityContext;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Tests Pods that select seccomp and AppArmor profiles installed on the node. */
+/** Tests Pods that select capabilities, groups, and seccomp and AppArmor profiles. */
 class SecurityProfilesTest {
     @TempDir Path directory;
 
@@ -32,7 +34,7 @@ class SecurityProfilesTest {
         var image = new Image("sha256:1", List.of("busybox:1.36"), List.of(), 1, null, null);
         var container = PodContainer.mainContainers(pod).getFirst();
         var profiles = new SeccompProfileLoader(directory.resolve("seccomp"), seccompDefault);
-        return new SecurityContextMerger(pod, container, image, profiles).merge();
+        return new SecurityContextMerger(pod, container, image, profiles).merge(List.of());
     }
 
     private static Pod withSeccomp(String profile) {
@@ -121,5 +123,35 @@ class SecurityProfilesTest {
                 .isNull();
         Files.writeString(state, "Y\n");
         assertThat(host.rejectionMessage(confined)).isNull();
+    }
+
+    @Test
+    void ignoresUnknownCapabilitiesAndLetsADropWin() {
+        var container = TestPods.container("app");
+        container.setSecurityContext(
+                new SecurityContextBuilder()
+                        .withNewCapabilities()
+                        .withAdd("net_admin", "CAP_SYS_TIME", "NO_SUCH", "CHOWN")
+                        .withDrop("chown", "CAP_KILL", "NO_SUCH")
+                        .endCapabilities()
+                        .build());
+        var merged = merged(TestPods.pod("Always", container));
+        assertThat(merged.capabilitiesAdd()).containsExactly("NET_ADMIN");
+        assertThat(merged.capabilitiesDrop()).containsExactly("CHOWN", "KILL");
+    }
+
+    @Test
+    void passesTheGroupsAndTheirPolicyOn() {
+        var pod = TestPods.pod("Always", TestPods.container("app"));
+        assertThat(merged(pod).strictGroups()).isFalse();
+        pod.getSpec()
+                .setSecurityContext(
+                        new PodSecurityContextBuilder()
+                                .withFsGroup(9L)
+                                .withSupplementalGroups(7L, 9L)
+                                .withSupplementalGroupsPolicy("Strict")
+                                .build());
+        assertThat(merged(pod).strictGroups()).isTrue();
+        assertThat(merged(pod).supplementalGroups()).containsExactly(9L, 7L);
     }
 }

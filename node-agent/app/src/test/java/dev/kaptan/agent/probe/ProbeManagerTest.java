@@ -50,7 +50,7 @@ class ProbeManagerTest {
         var sandbox = runtime.runSandbox(SandboxSpec.plain(PodAccessors.identity(pod), 0));
         var config =
                 new ContainerSpecFactory.InstanceConfig(
-                        0, 0, runtime.image("busybox:1.36"), Map.of(), List.of());
+                        0, 0, runtime.image("busybox:1.36"), Map.of(), List.of(), List.of());
         var spec =
                 new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none"), true))
                         .of(pod, PodContainer.mainContainers(pod).getFirst(), config);

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 
 import java.util.List;
 import java.util.Map;
@@ -101,5 +102,20 @@ public final class TestPods {
                 Map.of(),
                 null,
                 List.of());
+    }
+
+    /**
+     * Mounts each volume at /NAME in the first container, because the agent ignores unused ones.
+     */
+    public static Pod mountingAll(Pod pod) {
+        var mounts = pod.getSpec().getContainers().getFirst().getVolumeMounts();
+        for (var volume : pod.getSpec().getVolumes()) {
+            mounts.add(
+                    new VolumeMountBuilder()
+                            .withName(volume.getName())
+                            .withMountPath("/" + volume.getName())
+                            .build());
+        }
+        return pod;
     }
 }

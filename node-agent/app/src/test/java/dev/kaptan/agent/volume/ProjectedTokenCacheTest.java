@@ -73,4 +73,14 @@ class ProjectedTokenCacheTest {
         assertRejectedThreeTimes();
         assertThat(requests).isEqualTo(3);
     }
+
+    @Test
+    void usesATokenThatCannotBeRenewedUntilItExpires() {
+        var token = tokens.request(POD, null, 3600);
+        rejectWith("Other");
+        now = now.plusSeconds(3599);
+        assertThat(tokens.request(POD, null, 3600)).isSameAs(token);
+        now = now.plusSeconds(1);
+        assertRejectedThreeTimes();
+    }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.csi.CsiNodeFixture;
 import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.testing.TestPods;
 
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 class PvcVolumePluginTest {
     @TempDir Path data;
@@ -80,7 +81,8 @@ class PvcVolumePluginTest {
                         volume,
                         new PodAddresses(List.of("192.168.0.1"), List.of("10.0.0.9")),
                         new ConfigMapAndSecretProjector(none, "default"),
-                        new ArrayList<>()));
+                        false,
+                        (reason, message) -> {}));
         return plugin.path(pod, volume);
     }
 
@@ -109,7 +111,9 @@ class PvcVolumePluginTest {
         var pod = new PodBuilder(with(volume)).editSpec().withContainers(taken).endSpec().build();
         Files.createFile(device);
         assertThatThrownBy(() -> prepared(pod))
-                .hasMessage("path \"%s\" is not a block device".formatted(device));
+                .hasMessage(
+                        "MountVolume.SetUp failed for volume \"pv-c\" : path \"%s\" is not a block device"
+                                .formatted(device));
         Files.delete(device);
         var created = new ProcessBuilder("mknod", device.toString(), "b", "7", "0").start();
         assumeThat(created.waitFor()).as("only root may make devices").isZero();
@@ -129,7 +133,8 @@ class PvcVolumePluginTest {
                         .endSpec()
                         .build();
         assertThatThrownBy(() -> prepared(other))
-                .hasMessage("volume v has volumeMode Block, but is specified in volumeMounts");
+                .hasMessageEndingWith(
+                        "volume v has volumeMode Block, but is specified in volumeMounts");
         claims.claims.get("c").getSpec().setVolumeMode("Filesystem");
         assertThatThrownBy(() ->
                         prepared(
@@ -138,7 +143,7 @@ class PvcVolumePluginTest {
                                         .withUid("third")
                                         .endMetadata()
                                         .build()))
-                .hasMessage(
+                .hasMessageEndingWith(
                         "volume v has volumeMode Filesystem, but is specified in volumeDevices");
     }
 
@@ -156,15 +161,21 @@ class PvcVolumePluginTest {
     @Test
     void reportsWhatIsWrongWithAClaim() {
         var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
-        assertThatThrownBy(() -> prepared(pod)).hasMessage("persistentvolumeclaim \"c\" not found");
+        assertThatThrownBy(() -> prepared(pod))
+                .hasMessageEndingWith("persistentvolumeclaims \"c\" not found");
         claims.bound("c", data.resolve("gone").toString());
         assertThatThrownBy(() -> prepared(pod))
-                .hasMessage("path \"%s\" does not exist".formatted(data.resolve("gone")));
+                .hasMessage(
+                        "MountVolume.NewMounter initialization failed for volume \"pv-c\" : path \"%s\" does not exist"
+                                .formatted(data.resolve("gone")));
         claims.volumes.get("pv-c").getSpec().getClaimRef().setUid("other");
         assertThatThrownBy(() -> prepared(pod)).hasMessageContaining("bound to a different claim");
         claims.claims.get("c").getStatus().setPhase("Pending");
         assertThatThrownBy(() -> prepared(pod))
-                .hasMessage("error processing PVC default/c: PVC is not bound");
+                .hasMessage(
+                        "Unable to attach or mount volumes: unmounted volumes=[v], unattached"
+                                + " volumes=[], failed to process volumes=[v]: error processing PVC"
+                                + " default/c: PVC is not bound");
     }
 
     @Test
@@ -196,10 +207,35 @@ class PvcVolumePluginTest {
         claims.volumes.get("pv-block").getSpec().setVolumeMode("Block");
         for (var name : List.of("local", "csi", "nfs", "block")) {
             var volume = volume().withName(name).withNewPersistentVolumeClaim(name, false).build();
-            checker.check(with(volume));
+            checker.check(TestPods.mountingAll(with(volume)), (reason, message) -> {});
         }
         var missing = volume().withNewPersistentVolumeClaim("missing", false).build();
-        assertThatThrownBy(() -> checker.check(with(missing)))
-                .hasMessageEndingWith("persistentvolumeclaim \"missing\" not found");
+        checker.check(with(missing), (reason, message) -> {}); // unused
+        assertThatThrownBy(() ->
+                        checker.check(TestPods.mountingAll(with(missing)), (reason, message) -> {}))
+                .hasMessageEndingWith("persistentvolumeclaims \"missing\" not found");
+    }
+
+    @Test
+    void usesAClaimThatIsBeingDeletedOnlyWhileItIsProtected() throws Exception {
+        claims.bound("c", data.toString());
+        var claim = claims.claims.get("c").getMetadata();
+        claim.setDeletionTimestamp("2026-01-01T00:00:00Z");
+        var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
+        assertThatThrownBy(() -> prepared(pod)).hasMessageEndingWith("PVC is being deleted");
+        claim.setFinalizers(List.of("kubernetes.io/pvc-protection"));
+        assertThat(prepared(pod)).isEqualTo(data);
+    }
+
+    @Test
+    void addsTheGroupThatAVolumeIsAnnotatedWith() throws Exception {
+        claims.bound("c", data.toString());
+        claims.volumes
+                .get("pv-c")
+                .getMetadata()
+                .setAnnotations(Map.of("pv.beta.kubernetes.io/gid", "4321"));
+        var volume = volume().withNewPersistentVolumeClaim("c", false).build();
+        prepared(with(volume));
+        assertThat(plugin.supplementalGroups(with(volume), volume)).containsExactly(4321L);
     }
 }

@@ -121,7 +121,15 @@ final class CriContainerClient {
                 labels.image(),
                 CriContainerStateConverter.of(found),
                 labels.userLabels(),
-                CriTimestamps.instant(found.getCreatedAt()));
+                CriTimestamps.instant(found.getCreatedAt()),
+                user(found));
+    }
+
+    private static Container.@Nullable User user(ContainerStatus found) {
+        var user = found.getUser().getLinux();
+        return found.getUser().hasLinux()
+                ? new Container.User(user.getUid(), user.getGid(), user.getSupplementalGroupsList())
+                : null;
     }
 
     String create(String sandboxId, ContainerSpec spec) {

@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.cri;
 
 import dev.kaptan.cri.api.Cri.StatusRequest;
+import dev.kaptan.cri.api.Cri.StatusResponse;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RuntimeHandler;
@@ -57,10 +58,11 @@ final class CriRuntimeHandlers {
      */
     List<RuntimeHandler> list() {
         var request = StatusRequest.getDefaultInstance();
-        return criClient
-                .runtime(Kind.OTHER, cri -> cri.status(request))
-                .getRuntimeHandlersList()
-                .stream()
+        return of(criClient.runtime(Kind.OTHER, cri -> cri.status(request)));
+    }
+
+    List<RuntimeHandler> of(StatusResponse status) {
+        return status.getRuntimeHandlersList().stream()
                 .flatMap(found -> {
                     var features = found.getFeatures();
                     return names(found.getName())

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.cri.api.Cri.StatusRequest;
 import dev.kaptan.cri.api.Cri.VersionResponse;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
@@ -29,6 +30,13 @@ final class CriRuntimeInfoReader {
 
     RuntimeInfo read() {
         VersionResponse version = criClient.ping();
+        var status =
+                criClient.runtime(
+                        Kind.OTHER, cri -> cri.status(StatusRequest.getDefaultInstance()));
+        var features = features(version.getRuntimeName(), version.getRuntimeVersion());
+        if (!status.getFeatures().getSupplementalGroupsPolicy()) {
+            features.remove(RuntimeFeature.SUPPLEMENTAL_GROUPS_POLICY);
+        }
         return new RuntimeInfo(
                 version.getRuntimeName(),
                 version.getRuntimeVersion(),
@@ -40,8 +48,8 @@ final class CriRuntimeInfoReader {
                 cpus(text("/sys/devices/system/cpu/online").strip()),
                 Long.parseLong(value("/proc/meminfo", "MemTotal:").replace("kB", "").strip())
                         * 1024,
-                features(version.getRuntimeName(), version.getRuntimeVersion()),
-                handlers.list());
+                features,
+                handlers.of(status));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.kaptan.cri.api.Cri.LinuxContainerSecurityContext;
 import dev.kaptan.cri.api.Cri.NamespaceOption;
 import dev.kaptan.cri.api.Cri.SecurityProfile;
 import dev.kaptan.cri.api.Cri.SecurityProfile.ProfileType;
+import dev.kaptan.cri.api.Cri.SupplementalGroupsPolicy;
 import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.LinuxCapabilities;
@@ -41,6 +42,9 @@ final class CriSecurityContextFactory {
                                         .addAllAddCapabilities(names(security.capabilitiesAdd()))
                                         .addAllDropCapabilities(names(security.capabilitiesDrop())))
                         .setSeccomp(seccomp(security, profile));
+        if (security.strictGroups()) {
+            context.setSupplementalGroupsPolicy(SupplementalGroupsPolicy.Strict);
+        }
         if (security.appArmorProfile() != null) {
             context.setApparmor(appArmor(security.appArmorProfile()));
         }

@@ -10,10 +10,22 @@ import dev.kaptan.runtime.Mount;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+
 /** Translates a mount to the Docker Engine API. */
 final class DockerBindMounts {
 
     private DockerBindMounts() {}
+
+    /** Docker rejects two mounts at one path. With containerd, the later one covers the other. */
+    static List<com.github.dockerjava.api.model.Mount> of(List<Mount> mounts) {
+        var byPath = new LinkedHashMap<String, Mount>();
+        mounts.forEach(
+                mount -> byPath.put(Path.of(mount.containerPath()).normalize().toString(), mount));
+        return byPath.values().stream().map(DockerBindMounts::of).toList();
+    }
 
     /** Creates a bind mount that, unlike a legacy bind, fails if the host path is missing. */
     static com.github.dockerjava.api.model.Mount of(Mount mount) {

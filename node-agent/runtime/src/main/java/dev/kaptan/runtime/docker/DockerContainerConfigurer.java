@@ -82,7 +82,7 @@ final class DockerContainerConfigurer {
                         .withInit(false)
                         .withNetworkMode(join)
                         .withIpcMode(join)
-                        .withMounts(spec.mounts().stream().map(DockerBindMounts::of).toList())
+                        .withMounts(DockerBindMounts.of(spec.mounts()))
                         .withDevices(
                                 spec.devices().stream()
                                         .flatMap(DockerContainerConfigurer::device)

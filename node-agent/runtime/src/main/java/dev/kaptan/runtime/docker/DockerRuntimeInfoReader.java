@@ -84,6 +84,7 @@ final class DockerRuntimeInfoReader {
             case SECCOMP -> supportsSeccomp(info.getSecurityOptions());
             case MEMORY_LIMIT -> Boolean.TRUE.equals(info.getMemoryLimit());
             case CPU_QUOTA -> Boolean.TRUE.equals(info.getCpuCfsQuota());
+            case SUPPLEMENTAL_GROUPS_POLICY -> false; // Docker has no such option
             case CDI -> false; // only since Docker 28, and through a different mechanism
         };
     }

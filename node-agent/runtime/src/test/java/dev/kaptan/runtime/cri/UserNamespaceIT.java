@@ -69,7 +69,7 @@ class UserNamespaceIT {
         var unmasked =
                 new SecurityContext(
                         null, null, List.of(), false, false, List.of(), List.of(), false, null,
-                        null, null, true);
+                        null, null, true, false);
         try (var runtime = open("a")) {
             assertThat(sh(runtime, run(runtime, ONE), "cat /proc/mounts")).contains(" /proc/");
             assertThat(sh(runtime, run(runtime, TWO, unmasked), "cat /proc/mounts"))

@@ -57,7 +57,7 @@ public final class TotalVolumesCollector implements MultiCollector {
         var byType = new TreeMap<String, Integer>();
         pods.get().stream()
                 .filter(counts)
-                .flatMap(pod -> pod.getSpec().getVolumes().stream())
+                .flatMap(pod -> PodAccessors.usedVolumes(pod).stream())
                 .forEach(volume -> byType.merge(typeOf(volume), 1, Integer::sum));
         for (Map.Entry<String, Integer> each : byType.entrySet()) {
             gauge.dataPoint(

@@ -139,7 +139,8 @@ class ContainerResolverTest {
         var image = Objects.requireNonNull(runtime.image("busybox:1.36"));
         for (int attempt = 0; attempt < 2; attempt++) {
             var run =
-                    new ContainerSpecFactory.InstanceConfig(attempt, 0, image, Map.of(), List.of());
+                    new ContainerSpecFactory.InstanceConfig(
+                            attempt, 0, image, Map.of(), List.of(), List.of());
             runtime.startContainer(
                     runtime.createContainer(
                             sandbox,
