@@ -13,6 +13,8 @@ import dev.kaptan.runtime.adapter.ImageReference;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.ContainerUser;
+import io.fabric8.kubernetes.api.model.LinuxContainerUser;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +59,8 @@ final class ContainerStatusGenerator {
             status.withImage(ImageReference.qualified(latest.imageReference()))
                     .withImageID(latest.imageId())
                     .withContainerID(states.id(latest))
-                    .withRestartCount(latest.attempt());
+                    .withRestartCount(latest.attempt())
+                    .withUser(user(latest.user()));
         }
         if (container.role() == ContainerRole.MAIN || container.role() == ContainerRole.SIDECAR) {
             addResources(status, container, latest);
@@ -137,5 +140,12 @@ final class ContainerStatusGenerator {
         return container.spec().getReadinessProbe() == null
                 ? readiness != ProbeResults.ProbeResult.FAILURE
                 : readiness == ProbeResults.ProbeResult.SUCCESS;
+    }
+
+    private static @Nullable ContainerUser user(Container.@Nullable User user) {
+        return user == null
+                ? null
+                : new ContainerUser(
+                        new LinuxContainerUser(user.gid(), user.supplementalGroups(), user.uid()));
     }
 }

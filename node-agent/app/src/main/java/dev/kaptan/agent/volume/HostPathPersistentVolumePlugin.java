@@ -1,5 +1,7 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.volume.PersistentVolumePlugin.BoundClaim;
+
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 
 import java.io.IOException;
@@ -16,6 +18,7 @@ final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var source = claimed.spec().getHostPath();
-        return HostPathTypeChecker.prepare(Path.of(source.getPath()), source.getType());
+        return HostPathTypeChecker.prepare(
+                Path.of(source.getPath()), source.getType(), claimed.remount());
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.volume.PersistentVolumePlugin.BoundClaim;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 
@@ -28,7 +29,10 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
     public Path prepare(BoundClaim claimed) throws IOException {
         var path = Path.of(claimed.spec().getLocal().getPath());
         if (!Files.exists(path)) {
-            throw PodConfigException.of("path \"%s\" does not exist".formatted(path));
+            throw VolumeException.of(
+                    "NewMounter initialization",
+                    claimed.volume().getMetadata().getName(),
+                    PodConfigException.of("path \"%s\" does not exist".formatted(path)));
         }
         if (claimed.isBlock()) {
             if (!HostPathTypeChecker.isBlockDevice(path)) {
@@ -37,7 +41,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
             return path;
         }
         var group = FsGroupOwnershipChanger.of(claimed.pod());
-        if (group != null) {
+        if (group != null && !claimed.readOnly()) {
             group.apply(path);
         }
         return path;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Executes the actions of a Pod's plan, one at a time. */
@@ -151,7 +151,7 @@ public final class PodActionExecutor {
     /** Sets up the Pod's volumes and devices that are not ready yet. */
     private void prepare(Pod pod, PodWorkerState workerState) {
         try {
-            runVolumeAction(pod, host::prepareVolumes);
+            host.prepareVolumes(pod, addresses(pod), warnings(pod));
             workerState.wroteDownwardApi(pod);
         } catch (VolumeException e) {
             host.watchReferences(pod);
@@ -187,14 +187,7 @@ public final class PodActionExecutor {
      * files.
      */
     void refreshVolumes(Pod pod) {
-        try {
-            runVolumeAction(pod, host::refreshVolumes);
-        } catch (VolumeException reported) {
-            // A missing source is watched. After any other error, the worker's retry is needed.
-            if (!(reported.getCause() instanceof PodConfigException)) {
-                throw reported;
-            }
-        }
+        host.refreshVolumes(pod, addresses(pod), warnings(pod));
     }
 
     /**
@@ -229,17 +222,13 @@ public final class PodActionExecutor {
         }
     }
 
-    private void runVolumeAction(Pod pod, BiFunction<Pod, PodAddresses, List<String>> action) {
+    private PodAddresses addresses(Pod pod) {
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
-        var addresses = new PodAddresses(hostIps, PodAccessors.addresses(pod, sandbox, hostIps));
-        try {
-            for (var warning : action.apply(pod, addresses)) {
-                events.warning(pod, null, "VolumeNotInMemory", warning);
-            }
-        } catch (VolumeException e) {
-            events.warning(pod, null, "FailedMount", String.valueOf(e.getMessage()));
-            throw e;
-        }
+        return new PodAddresses(hostIps, PodAccessors.addresses(pod, sandbox, hostIps));
+    }
+
+    private BiConsumer<String, String> warnings(Pod pod) {
+        return (reason, message) -> events.warning(pod, null, reason, message);
     }
 
     private void createSandbox(Pod pod, int attempt) {
@@ -278,7 +267,7 @@ public final class PodActionExecutor {
         }
         try {
             sandbox.ips().forEach(address -> requirePolicies(pod, name, address));
-            for (var omission : host.writeManagedFiles(pod, sandbox.ips())) {
+            for (var omission : host.writeManagedFiles(pod, sandbox)) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
             starter.start(pod, container, start, sandbox, target(pod, name, observed));
