@@ -31,7 +31,7 @@ jobs:
       matrix:
         part: [core, extended]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

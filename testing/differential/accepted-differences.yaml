@@ -107,10 +107,10 @@
   cases: ^generated
   values: '^object\.metadata\.managedFields\S* ?\w*\]\.fieldsV1\.(f:metadata\.f:finalizers|f:scheduling): upstream <absent>, Kaptan <removed>$'
 - area: Nodes
-  difference: A resize has a `ResizeStarted` Event, and its Events name the Pod's generation, also with `--kubernetes-version 1.34`.
-  reason: Version skew. The kubelet records them so since 1.35 (KEP-1287).
+  difference: A resize has the Events `ResizeStarted`, `ResizeDeferred` and `ResizeInfeasible`, and its Events name the Pod's generation, also with `--kubernetes-version 1.34`.
+  reason: Version skew. The agent records the Events of the newest release (KEP-1287).
   cases: ^node
-  values: '^events\.pod\.ResizeStarted: upstream <absent>|^events\.pod: upstream (.*)ResizeCompleted(.*), Kaptan (\1ResizeStarted ResizeCompleted\2|\1ResizeStarted\2 ResizeCompleted)$|^events\.pod\.ResizeCompleted: upstream (.* \| )?(Pod resize completed: [^|]*)\}( \| .*)?, Kaptan .*\5,"generation":\d+\}'
+  values: '^events\.pod\.Resize(Started|Infeasible): upstream <absent>|^events\.pod: upstream (<absent>|ResizeCompleted), Kaptan ResizeInfeasible( ResizeStarted ResizeCompleted)?$|^events\.pod: upstream (?<a>.*)ResizeCompleted(?<b>.*), Kaptan (\k<a>ResizeStarted ResizeCompleted\k<b>|\k<a>ResizeStarted\k<b> ResizeCompleted)$|^events\.pod\.ResizeCompleted: upstream (.* \| )?(?<sizes>Pod resize completed: [^|]*)\}( \| .*)?, Kaptan .*\k<sizes>,"generation":\d+\}'
 - area: Nodes
   difference: A new Pod with resources never gets a `ResizeCompleted` Event without a resize.
   reason: An artifact of the kubelet 1.34, which takes a container that it has just started for one that is being resized.
@@ -120,9 +120,14 @@
   difference: The Events `Created` and `Started` do not name the container, and probes and hooks name 1.37 in their `User-Agent`. With `--kubernetes-version 1.34`, they are those of 1.34.
   reason: Version skew. The Events changed in 1.35, so that those of a Pod's containers aggregate.
   cases: '^node .* on (embedded|docker), step'
-  values: '\.(Created|Started): upstream (Created container:|Started container) \w+, Kaptan Container (created|started)$|\.request: upstream (.*kube-\w+/1\.)34(.*), Kaptan \4(37)\5$'
+  values: '\.(Created|Started): upstream (Created container:|Started container) \w+, Kaptan Container (created|started)$|\.request: upstream (?<a>.*kube-\w+/1\.)34(?<b>.*), Kaptan \k<a>37\k<b>$'
 - area: Nodes
   difference: A resize beyond the node's allocatable resources is rejected with 403. With `--kubernetes-version` 1.34 or 1.35, the Pod gets the condition `PodResizePending` instead.
   reason: Version skew. The admission plugin `PodResizeValidator` is new in 1.36 (KEP-1287).
   cases: '^node lifecycle: an infeasible resize .* on (embedded|docker), step'
   values: '^refusal: upstream <absent>, Kaptan 403$|^condition\.PodResizePending: upstream True Infeasible|^events\.pod.*Infeasible'
+- area: Nodes
+  difference: After the loss of a sandbox, every running init container or sidecar keeps its restart count. The kubelet resets it to 0 for all but the first, and briefly shows them as `ContainerStatusUnknown`.
+  reason: An artifact of the kubelet, which removes those containers with their logs, from which it recovers the count.
+  cases: '^node generated: .*type=(init|sidecar).* other=sidecar.* step=sandbox'
+  values: '^c\.(history|lastState): |^c\.state: upstream (.*) #0(.*), Kaptan \2 #1\3$'

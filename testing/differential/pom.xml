@@ -11,11 +11,12 @@
   </parent>
   <artifactId>kaptan-differential</artifactId>
   <name>Kaptan :: differential</name>
-  <description>Sends the same requests to Kaptan and to upstream's control plane, and compares the results</description>
+  <description>Sends the same requests and Pods to Kaptan and to upstream's components, and compares the results</description>
 
   <properties>
     <!-- -Dkaptan.rewrite=golden rewrites the recordings and the generated files. -->
     <kaptan.rewrite>none</kaptan.rewrite>
+    <kaptan.runs-after>kaptan-cli</kaptan.runs-after>
   </properties>
 
   <dependencies>
@@ -48,6 +49,32 @@
   </dependencies>
 
   <profiles>
+    <!-- Only for the build order: LiveNodeTest starts the CLI's distribution. -->
+    <profile>
+      <id>integration</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>${kaptan.runs-after}</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- The core part leaves that test out, so it need not wait for the CLI's tests. -->
+    <profile>
+      <id>core</id>
+      <properties>
+        <kaptan.runs-after>kaptan-test-support</kaptan.runs-after>
+      </properties>
+    </profile>
     <!-- The gateway fixture; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>

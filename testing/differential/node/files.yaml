@@ -100,7 +100,7 @@ needEngine:
       volumes:
       - {name: v, secret: {secretName: absent}}
       - {name: h, hostPath: {path: /absent, type: Directory}}
-      - {name: n, csi: {driver: absent.example.com}}
+      - {name: z, csi: {driver: absent.example.com}}
   each broken volume gets its own FailedMount:
   - create configmap: {data: {k: one, j: two}}
   - create secret: {stringData: {k: secret}}

@@ -94,10 +94,8 @@ sealed interface ContainerDecision {
                             ? afterExit(spec, latest, exited, view)
                             : new NoAction(false);
             case Exited exited -> startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
-            case Running running ->
-                    spec.restartPolicy() == PodContainer.RestartPolicy.NEVER
-                            ? new NoAction(false)
-                            : startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
+            // As upstream, only the Pod's own policy forbids this, by forbidding another sandbox.
+            case Running running -> startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
         };
     }
 

@@ -134,7 +134,7 @@ final class PodConditionGenerator {
                     specs.get(i).role() == ContainerRole.SIDECAR
                             ? status.getStarted()
                             : status.getReady();
-            if (!through) {
+            if (!through || isInEarlierSandbox(status.getName())) {
                 incomplete.add(status.getName());
             }
         }
@@ -149,6 +149,14 @@ final class PodConditionGenerator {
                         "Initialized",
                         "ContainersNotInitialized",
                         "containers with incomplete status: " + list(incomplete));
+    }
+
+    /** Init containers run again in each sandbox. */
+    private boolean isInEarlierSandbox(String container) {
+        var observed = input.view().observed();
+        var latest = observed.latest(container);
+        var sandbox = observed.latestSandbox();
+        return latest != null && sandbox != null && !latest.sandboxId().equals(sandbox.id());
     }
 
     private PodCondition containersReady(List<ContainerStatus> inits, List<ContainerStatus> mains) {

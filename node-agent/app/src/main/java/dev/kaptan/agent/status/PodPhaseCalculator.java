@@ -104,16 +104,17 @@ final class PodPhaseCalculator {
     }
 
     /**
-     * Returns whether only init containers and sidecars have run in a sandbox that replaced
-     * another.
+     * Returns whether an init container or sidecar runs, but no main container has run in a live
+     * sandbox.
      */
     private static boolean initializesAgain(PodSnapshot view, List<ContainerStatus> inits) {
         var sandbox = view.observed().latestSandbox();
         return sandbox != null
                 && inits.stream().anyMatch(init -> init.getState().getRunning() != null)
-                && PodContainer.mainContainers(view.pod()).stream()
-                        .allMatch(
-                                main -> view.observed().latest(main.name(), sandbox.id()) == null);
+                && (!sandbox.running()
+                        || PodContainer.mainContainers(view.pod()).stream()
+                                .allMatch(main ->
+                                        view.observed().latest(main.name(), sandbox.id()) == null));
     }
 
     static String activePhase(

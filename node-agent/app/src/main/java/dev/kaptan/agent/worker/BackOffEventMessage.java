@@ -17,9 +17,13 @@ final class BackOffEventMessage {
     static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState workerState) {
         var failure = workerState.failures().get(held.container());
         if (failure == null || failure.leftExitedContainer()) {
-            return "Back-off restarting failed container %s in pod %s"
-                    .formatted(held.container(), PodAccessors.format(pod));
+            return restarting(pod, held.container());
         }
         return failure.isPull() ? "Back-off pulling image \"%s\"".formatted(failure.image()) : "";
+    }
+
+    static String restarting(Pod pod, String container) {
+        return "Back-off restarting failed container %s in pod %s"
+                .formatted(container, PodAccessors.format(pod));
     }
 }

@@ -258,7 +258,11 @@ public final class PodActionExecutor {
         var container = PodContainer.named(pod, name);
         var observed = view.of(PodAccessors.uid(pod));
         var sandbox = observed.latestSandbox();
-        if (container == null || sandbox == null || clock.instant().isBefore(start.notBefore())) {
+        if (container == null || sandbox == null) {
+            return;
+        }
+        if (clock.instant().isBefore(start.notBefore())) {
+            events.warning(pod, name, "BackOff", BackOffEventMessage.restarting(pod, name));
             return;
         }
         var lastExit = snapshot.observed().lastExit(name);

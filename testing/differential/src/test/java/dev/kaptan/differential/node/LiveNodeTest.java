@@ -48,6 +48,13 @@ class LiveNodeTest {
                             "--port=" + FreePort.any(),
                             "--state-port=" + FreePort.any())
                     .orThrow();
+            if (engine.equals("embedded")) {
+                var image = directory.resolve("busybox.tar").toString();
+                ExternalCommand.of("docker", "save", "-o", image, "busybox:1.36")
+                        .run(COMMAND)
+                        .orThrow();
+                kaptan(data, "load", image).orThrow();
+            }
             try (var node = new LiveNode(data.resolve("kubeconfig"), directory, false)) {
                 var scenarios = NodeScenario.selected();
                 var differences =
@@ -104,7 +111,9 @@ class LiveNodeTest {
                                 "KAPTAN_DIST",
                                 distribution.toString(),
                                 "KAPTAN_AGENT_SYNCFREQUENCY",
-                                "0"))
+                                "0",
+                                "KAPTAN_NO_AOT",
+                                "1"))
                 .run(COMMAND);
     }
 }

@@ -194,7 +194,7 @@ final class ScenarioPod {
             int before = notes.size() - 1;
             while (before > 0
                     && !(notes.get(before).kind().equals("TERM")
-                            && notes.get(before).time() < killed + 1)) {
+                            && notes.get(before).time() < killed - 0.6)) {
                 before--;
             }
             if (before > 0) {
