@@ -94,6 +94,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The generated code runs on any later gRPC, whose version Spring Boot manages. -->
     <protoc-gen-grpc-java.version>1.80.0</protoc-gen-grpc-java.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
+    <xz.version>1.12</xz.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-text.version>1.14.0</commons-text.version>
@@ -419,6 +421,16 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>

@@ -1,14 +1,14 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.embedded.ImageArchiveImporter;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,9 @@ import java.util.concurrent.Callable;
         footer = "  docker save -o app.tar app:1 && kaptan load app.tar")
 final class LoadImageCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", description = "Archive in the format of docker save")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "Docker or OCI archive, plain or compressed with gzip, zstd, xz or bzip2")
     private Path archive = Path.of("");
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
@@ -41,12 +43,13 @@ final class LoadImageCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "cannot read " + archive + ": create an archive with docker save");
         }
-        return ExternalPrograms.runInteractively(
-                new ProcessBuilder(
-                        EmbeddedEngine.ctrCommand(
-                                cluster.layout().engine(),
-                                "images",
-                                "import",
-                                archive.toString())));
+        try (var content = new FileInputStream(archive.toFile())) {
+            new ImageArchiveImporter(cluster.layout().engine())
+                    .load(content)
+                    .forEach(name -> System.out.println("Loaded " + name));
+        } catch (IOException e) {
+            throw new IOException("cannot load " + archive + ": " + e.getMessage(), e);
+        }
+        return 0;
     }
 }

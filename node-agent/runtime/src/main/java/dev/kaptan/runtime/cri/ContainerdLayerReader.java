@@ -7,7 +7,7 @@ import dev.kaptan.cri.api.ContainerdContent.ReadContentResponse;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LayerReader;
-import dev.kaptan.runtime.adapter.LayerStreams;
+import dev.kaptan.runtime.tar.CompressedStreams;
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -65,7 +65,7 @@ final class ContainerdLayerReader {
         for (JsonNode layer : manifest.path("layers")) {
             read(
                     layer.path("digest").asText(),
-                    content -> reader.read(LayerStreams.decompress(content)));
+                    content -> reader.read(CompressedStreams.decompress(content)));
         }
     }
 

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LayerReader;
-import dev.kaptan.runtime.adapter.LayerStreams;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.http.DockerErrorMessages;
 import dev.kaptan.runtime.http.EngineHttpException;
+import dev.kaptan.runtime.tar.CompressedStreams;
 import dev.kaptan.runtime.tar.TarEntry;
 import dev.kaptan.runtime.tar.TarReader;
 
@@ -56,7 +56,7 @@ final class DockerLayerReader {
             }
             for (var layer : archive.layers(engine)) {
                 try (var content = Files.newInputStream(layer)) {
-                    reader.read(LayerStreams.decompress(content));
+                    reader.read(CompressedStreams.decompress(content));
                 }
             }
         } catch (EngineHttpException e) {

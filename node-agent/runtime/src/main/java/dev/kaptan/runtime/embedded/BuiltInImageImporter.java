@@ -3,8 +3,6 @@ package dev.kaptan.runtime.embedded;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 
-import java.util.Map;
-
 /** Imports Kaptan's built-in images into the engine, without using a registry. */
 record BuiltInImageImporter(EngineDirectoryLayout files) {
 
@@ -31,7 +29,11 @@ record BuiltInImageImporter(EngineDirectoryLayout files) {
     }
 
     private ProcessResult ctr(byte[] input, String... arguments) {
-        return ProcessResult.of(Map.of(), input, line -> {}, files.ctrCommand(arguments));
+        return ProcessResult.of(
+                EngineDirectoryLayout.CTR_VARIABLES,
+                input,
+                line -> {},
+                files.ctrCommand(arguments));
     }
 
     /** Returns the Go name of the host's architecture. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -157,6 +158,9 @@ record EngineDirectoryLayout(Path directory) {
     Path ctr() {
         return directory.resolve("ctr");
     }
+
+    /** Overrides a setting of the user's, meant for another engine, that would break an import. */
+    static final Map<String, String> CTR_VARIABLES = Map.of("CONTAINERD_SNAPSHOTTER", "");
 
     /** Returns a command line of {@link #ctr} for this engine's Pods and images. */
     List<String> ctrCommand(String... arguments) {

@@ -1,28 +1,18 @@
 package dev.kaptan.runtime.embedded;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.runtime.adapter.ImageReference;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.docker.OuterEngine;
-import dev.kaptan.runtime.tar.TarReader;
 
-import org.apache.commons.io.input.TeeInputStream;
 import org.jspecify.annotations.Nullable;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -113,9 +103,16 @@ public final class LocalImageImporter {
         }
         onImport.run();
         removeReplacedImages();
-        var copied = copy(reference);
-        rename(copied.tag(), reference);
-        var id = copied.id();
+        var importer = new ImageArchiveImporter(files.directory());
+        ImageArchive copied;
+        try (var archive = docker.save(reference)) {
+            copied = importer.copy(archive.in());
+        }
+        // Podman finds its image localhost/app for the name app, and exports it so.
+        if (!copied.firstTag().isEmpty()) {
+            importer.rename(ImageReference.qualified(copied.firstTag()), reference);
+        }
+        var id = copied.firstId();
         long deadline = System.nanoTime() + VISIBLE_TIMEOUT.toNanos();
         while (!names(reference, id)) {
             if (System.nanoTime() > deadline) {
@@ -130,85 +127,6 @@ public final class LocalImageImporter {
     private boolean names(String reference, String id) {
         var present = runtime.image(reference);
         return present != null && present.id().equals(id);
-    }
-
-    /** Podman finds its image {@code localhost/app} for the name {@code app}, and exports it so. */
-    private void rename(String tag, String reference) {
-        var from = ImageReference.qualified(tag);
-        var to = ImageReference.qualified(ImageReference.withTag(reference));
-        if (tag.isEmpty() || from.equals(to)) {
-            return;
-        }
-        for (var command :
-                List.of(
-                        files.ctrCommand("images", "tag", "--force", from, to),
-                        files.ctrCommand("images", "remove", from))) {
-            var result = ProcessResult.of(Map.of(), line -> {}, command);
-            if (!result.succeeded()) {
-                throw failure(reference, result.reason());
-            }
-        }
-    }
-
-    /**
-     * @param id the ID that the CRI gives the image
-     * @param tag empty if the archive has none
-     */
-    private record Exported(String id, String tag) {}
-
-    private Exported copy(String reference) throws IOException, InterruptedException {
-        var log = Files.createTempFile("kaptan-import", ".log");
-        var ctr =
-                new ProcessBuilder(files.ctrCommand("images", "import", "-"))
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(log.toFile())
-                        .start();
-        try {
-            Exported image = null;
-            IOException broken = null;
-            try (var archive = docker.save(reference);
-                    var toContainerd = ctr.getOutputStream()) {
-                image =
-                        describe(
-                                new BufferedInputStream(
-                                        new TeeInputStream(archive.in(), toContainerd), 1 << 16));
-            } catch (IOException e) {
-                broken = e; // if ctr has exited, it has the better reason
-            }
-            if (ctr.waitFor() != 0) {
-                throw failure(
-                        reference, Files.readString(log, StandardCharsets.ISO_8859_1).strip());
-            }
-            if (image == null) {
-                throw new IOException("the archive is incomplete", broken);
-            }
-            return image;
-        } finally {
-            ctr.destroy();
-            Files.delete(log);
-        }
-    }
-
-    /**
-     * Reads an archive to its end. Its manifest names {@code HEX.json} or {@code blobs/sha256/HEX}.
-     */
-    private static @Nullable Exported describe(InputStream archive) throws IOException {
-        Exported image = null;
-        var entries = new TarReader(archive);
-        for (var entry = entries.next(); entry != null; entry = entries.next()) {
-            if (entry.name().equals("manifest.json")) {
-                var manifest =
-                        new ObjectMapper().readTree(entries.content().readAllBytes()).path(0);
-                var digest = manifest.path("Config").asText().replaceAll(".*/|\\.json$", "");
-                image = new Exported("sha256:" + digest, manifest.at("/RepoTags/0").asText());
-            }
-        }
-        try {
-            archive.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            // ctr need not read the padding.
-        }
-        return image;
     }
 
     /** Removes the images that earlier imports left without a tag, once no container uses them. */

@@ -1,0 +1,126 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.adapter.ImageReference;
+import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.runtime.tar.CompressedStreams;
+
+import org.apache.commons.io.input.TeeInputStream;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Imports the archives of {@code docker save} and OCI archives into the embedded engine. */
+public final class ImageArchiveImporter {
+
+    private final EngineDirectoryLayout files;
+
+    /**
+     * @param directory the directory of the engine
+     */
+    public ImageArchiveImporter(Path directory) {
+        this.files = new EngineDirectoryLayout(directory);
+    }
+
+    /**
+     * Imports an archive, which may be compressed.
+     *
+     * @return the names under which Pods can use its images
+     * @throws IOException with a one-line reason, also if there is no such name
+     */
+    public List<String> load(InputStream archive) throws IOException, InterruptedException {
+        var names = new ArrayList<String>();
+        for (var name : copy(CompressedStreams.decompress(archive)).names()) {
+            names.add(requireComplete(rename(name, name)));
+        }
+        if (names.isEmpty()) {
+            throw new IOException(
+                    "it has no image with a name: save the image by its name and tag, not by its"
+                            + " ID");
+        }
+        return names;
+    }
+
+    /** containerd also imports an index that has no image for this platform. */
+    private String requireComplete(String name) throws IOException {
+        if (ctr("images", "check", "name==\"" + name + "\"").stream()
+                .noneMatch(line -> line.contains(" complete ("))) {
+            throw new IOException(
+                    "it lacks the files of %s for linux/%s: build or pull the image with that --platform"
+                            .formatted(
+                                    name,
+                                    GoArchitectures.architecture(System.getProperty("os.arch"))));
+        }
+        return name;
+    }
+
+    /** Streams an uncompressed archive to containerd. */
+    ImageArchive copy(InputStream archive) throws IOException, InterruptedException {
+        var log = Files.createTempFile("kaptan-import", ".log");
+        var builder =
+                new ProcessBuilder(files.ctrCommand("images", "import", "-"))
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(log.toFile());
+        builder.environment().putAll(EngineDirectoryLayout.CTR_VARIABLES);
+        var ctr = builder.start();
+        try {
+            ImageArchive contents = null;
+            IOException broken = null;
+            try (var toContainerd = ctr.getOutputStream()) {
+                var tee =
+                        new BufferedInputStream(new TeeInputStream(archive, toContainerd), 1 << 16);
+                contents = ImageArchive.read(tee);
+                tee.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                broken = e; // harmless after the last entry, because ctr need not read the padding
+            }
+            var reasons = new ArrayList<String>();
+            if (contents == null && broken != null) {
+                reasons.add(String.valueOf(broken.getMessage()));
+            }
+            if (ctr.waitFor() != 0) {
+                var lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+                reasons.add(new ProcessResult(ctr.exitValue(), lines).reason());
+            }
+            if (contents == null || !reasons.isEmpty()) {
+                throw new IOException(String.join("; ", reasons), broken);
+            }
+            return contents;
+        } finally {
+            ctr.destroy();
+            Files.delete(log);
+        }
+    }
+
+    /**
+     * Gives an image the long form of a reference, which is the only one that the CRI looks for,
+     * and returns that.
+     */
+    String rename(String name, String reference) throws IOException {
+        var qualified = ImageReference.qualified(ImageReference.withTag(reference));
+        if (!name.equals(qualified)) {
+            ctr("images", "tag", "--force", name, qualified);
+            ctr("images", "remove", name);
+        }
+        return qualified;
+    }
+
+    private List<String> ctr(String... arguments) throws IOException {
+        var result =
+                ProcessResult.of(
+                        EngineDirectoryLayout.CTR_VARIABLES,
+                        line -> {},
+                        files.ctrCommand(arguments));
+        if (!result.succeeded()) {
+            throw new IOException(result.reason());
+        }
+        return result.lines();
+    }
+}
