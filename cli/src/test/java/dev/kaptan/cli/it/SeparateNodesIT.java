@@ -96,6 +96,8 @@ class SeparateNodesIT {
                     "HOSTNAME=node-2");
             inPod(host, "agent-2", "cat /etc/hostname", "node-2");
             inPod(host, "agent-2", "nslookup -type=a printer.example", "192.0.2.77");
+            inPod(host, "agent-2", "hostname -i", SECOND);
+            inPod(host, "web-1", get("node-2:9100"), "node-2");
             inPod(host, "web-2", "nslookup -type=a host.kaptan.internal", FIRST);
             try (var _ =
                     host.startShell(

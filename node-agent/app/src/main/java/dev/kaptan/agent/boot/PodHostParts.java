@@ -118,7 +118,8 @@ final class PodHostParts {
                             () ->
                                     new ClusterDnsSettings(
                                             network.dnsServers(properties.clusterDns()),
-                                            properties.clusterDomain()));
+                                            properties.clusterDomain(),
+                                            properties.addresses()));
             var mounts =
                     new ContainerMountResolver(
                             volumes,

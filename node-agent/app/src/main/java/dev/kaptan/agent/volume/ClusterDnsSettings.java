@@ -7,11 +7,18 @@ import java.util.List;
  *
  * @param servers the server addresses; empty if the cluster has none
  * @param domain the domain of Services, such as {@code cluster.local}
+ * @param nodeAddresses what the node's name stands for on the host network, which does not use the
+ *     servers
  */
-public record ClusterDnsSettings(List<String> servers, String domain) {
+public record ClusterDnsSettings(List<String> servers, String domain, List<String> nodeAddresses) {
+
+    public ClusterDnsSettings(List<String> servers, String domain) {
+        this(servers, domain, List.of());
+    }
 
     public ClusterDnsSettings {
         servers = List.copyOf(servers);
+        nodeAddresses = List.copyOf(nodeAddresses);
     }
 
     List<String> searches(String namespace) {

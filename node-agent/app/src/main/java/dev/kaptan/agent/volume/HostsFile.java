@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Generates a Pod's {@code /etc/hosts}. */
 final class HostsFile {
@@ -31,6 +32,18 @@ final class HostsFile {
 
     static String ofHost(String hostFile, Pod pod) {
         return HOST_HEADER + hostFile + aliases(pod);
+    }
+
+    /** Adds the Pod's node to the host's file, unless that or a host alias has its name. */
+    static String withNode(String hostFile, Pod pod, List<String> addresses) {
+        var node = pod.getSpec().getNodeName();
+        var words = (hostFile + aliases(pod)).replaceAll("#.*", "").split("\\s+");
+        if (Stream.of(words).anyMatch(word -> word.equalsIgnoreCase(node))) {
+            return hostFile;
+        }
+        var text = new StringBuilder(hostFile);
+        addresses.forEach(ip -> text.append('\n').append(ip).append('\t').append(node));
+        return addresses.isEmpty() ? hostFile : text.append('\n').toString();
     }
 
     private static String aliases(Pod pod) {

@@ -63,7 +63,8 @@ public final class KubeletManagedFileWriter {
 
     private String hosts(Pod pod, String hostname, List<String> ips) throws IOException {
         return PodAccessors.usesHostNetwork(pod) || ips.isEmpty()
-                ? HostsFile.ofHost(readHost("hosts"), pod)
+                ? HostsFile.ofHost(
+                        HostsFile.withNode(readHost("hosts"), pod, dns.get().nodeAddresses()), pod)
                 : HostsFile.ofPod(pod, hostname, ips, dns.get().domain());
     }
 

@@ -35,6 +35,22 @@ class EtcFilesTest {
     }
 
     @Test
+    void theHostNetworkResolvesTheNodesNameUnlessTheHostDefinesIt() {
+        var pod =
+                new PodBuilder(pod("Always", container("a")))
+                        .editSpec()
+                        .withNodeName("node-1")
+                        .endSpec()
+                        .build();
+        var addresses = List.of("192.0.2.1", "fd00::1");
+
+        assertThat(HostsFile.withNode("192.0.2.9 node-10 # node-1", pod, addresses))
+                .endsWith("\n192.0.2.1\tnode-1\nfd00::1\tnode-1\n");
+        assertThat(HostsFile.withNode("127.0.1.1 Node-1\n", pod, addresses))
+                .isEqualTo("127.0.1.1 Node-1\n");
+    }
+
+    @Test
     void resolvConfMergesHostAndPodSettings() {
         var pod =
                 new PodBuilder(pod("Always", container("a")))

@@ -24,7 +24,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * Responds to DNS queries from the static hosts, then the cluster zone, then the upstream resolver.
+ * Responds to DNS queries from the static hosts, then the cluster zone, then the names of Nodes,
+ * then the upstream resolver.
  */
 final class DnsResponder {
 
@@ -33,9 +34,15 @@ final class DnsResponder {
     private final ClusterZone zone;
     private final ClusterZoneResolver cluster;
     private final Supplier<StaticHosts> hosts;
+    private final @Nullable NodeHosts nodes;
     private final UpstreamResolver upstream;
 
-    DnsResponder(ClusterZone zone, Supplier<StaticHosts> hosts, UpstreamResolver upstream) {
+    DnsResponder(
+            ClusterZone zone,
+            Supplier<StaticHosts> hosts,
+            @Nullable NodeHosts nodes,
+            UpstreamResolver upstream) {
+        this.nodes = nodes;
         this.zone = zone;
         this.cluster = new ClusterZoneResolver(zone);
         this.hosts = hosts;
@@ -95,6 +102,9 @@ final class DnsResponder {
                 response.addRecord(cluster.authority(), Section.AUTHORITY);
             }
             return response;
+        }
+        if (nodes != null && nodes.resolve(name, type) instanceof ResolvedRecords node) {
+            return authoritative(query, node);
         }
         var names = reverse(name, type);
         return names == null ? forward(query, overTcp) : authoritative(query, names);

@@ -56,8 +56,9 @@ public final class NodeDnsServer implements AutoCloseable {
     /**
      * Starts the server on loopback. Queries wait a few seconds for the informers to sync.
      *
-     * @param clusterWide informers that may read Namespaces, requested on first use; if null, a
-     *     namespace without Services is assumed to exist
+     * @param clusterWide informers that may read Namespaces and Nodes, requested on first use; if
+     *     null, a namespace without Services is assumed to exist, and the names of Nodes are
+     *     forwarded
      * @param warnings reports an invalid ConfigMap
      */
     public static NodeDnsServer start(
@@ -84,7 +85,8 @@ public final class NodeDnsServer implements AutoCloseable {
             responses.clear();
             upstream.clear();
         });
-        var responder = new DnsResponder(zone, () -> watcher.config().hosts(), upstream);
+        var nodes = clusterWide == null ? null : new NodeHosts(clusterWide);
+        var responder = new DnsResponder(zone, () -> watcher.config().hosts(), nodes, upstream);
         var handler = new DnsQueryHandler(responder, responses);
         return new NodeDnsServer(open(handler, settings.portFile()), settings.bridgeAddress());
     }

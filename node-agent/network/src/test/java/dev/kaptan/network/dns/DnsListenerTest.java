@@ -61,6 +61,7 @@ class DnsListenerTest {
                                 new DnsResponder(
                                         zone,
                                         () -> StaticHosts.NONE,
+                                        null,
                                         new ConcurrencyLimitedResolver(this::upstream)),
                                 new ClusterResponseCache()),
                         0,

@@ -49,6 +49,7 @@ class DnsResponderTest {
             new DnsResponder(
                     new ClusterZone("cluster.local", services),
                     () -> StaticHosts.NONE,
+                    null,
                     this::upstream);
 
     private Message upstream(Message question, boolean overTcp) throws IOException {
