@@ -88,6 +88,11 @@ public final class KubeletDirectory {
         return STANDARD_PATH.resolve(root.relativize(path)).toString();
     }
 
+    /** Returns the directory that has one for each Pod, by UID. */
+    public Path pods() {
+        return root.resolve("pods");
+    }
+
     /** Returns the directory in which plugins create their registration sockets. */
     public Path registry() {
         return root.resolve("plugins_registry");
@@ -117,8 +122,7 @@ public final class KubeletDirectory {
      */
     CsiVolumeDirectory published(String podUid, String name) {
         return new CsiVolumeDirectory(
-                root.resolve("pods")
-                        .resolve(requireValidName(podUid))
+                pods().resolve(requireValidName(podUid))
                         .resolve(PUBLISHED)
                         .resolve(requireValidName(name)),
                 "mount");
@@ -136,11 +140,7 @@ public final class KubeletDirectory {
      */
     List<CsiVolumeDirectory> publishedOf(String podUid) throws IOException {
         var places = new ArrayList<CsiVolumeDirectory>();
-        for (var name :
-                children(
-                        root.resolve("pods")
-                                .resolve(requireValidName(podUid))
-                                .resolve(PUBLISHED))) {
+        for (var name : children(pods().resolve(requireValidName(podUid)).resolve(PUBLISHED))) {
             places.add(published(podUid, name));
         }
         return places;
@@ -149,7 +149,7 @@ public final class KubeletDirectory {
     /** Returns the publish directories of all Pods. */
     List<CsiVolumeDirectory> published() throws IOException {
         var places = new ArrayList<CsiVolumeDirectory>();
-        for (var uid : children(root.resolve("pods"))) {
+        for (var uid : children(pods())) {
             if (NAME.matcher(uid).matches()) {
                 places.addAll(publishedOf(uid));
             }
@@ -159,7 +159,7 @@ public final class KubeletDirectory {
 
     /** Removes the empty parents of a removed volume directory. */
     void removeEmptyParents(CsiVolumeDirectory place) throws IOException {
-        var pods = root.resolve("pods");
+        var pods = pods();
         for (var each = place.directory().getParent();
                 each != null && !each.equals(pods);
                 each = each.getParent()) {

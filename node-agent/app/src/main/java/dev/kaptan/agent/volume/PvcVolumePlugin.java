@@ -71,9 +71,20 @@ final class PvcVolumePlugin implements VolumePlugin {
                 new BoundClaim(
                         setup.pod(), claim, resolver.volume(claim), readOnly(setup.volume()));
         var hostPath = type(claimed.volume()).prepare(claimed);
+        if (claimed.spec().getLocal() != null) { // for the KubeletPodsView
+            var name = claimed.volume().getMetadata().getName();
+            replace(
+                    directories.volume(
+                            PodAccessors.uid(setup.pod()), "kubernetes.io~local-volume", name),
+                    hostPath);
+        }
+        replace(link, hostPath);
+    }
+
+    private static void replace(Path link, Path target) throws IOException {
         Files.createDirectories(link.getParent());
         Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, hostPath);
+        Files.createSymbolicLink(link, target);
     }
 
     /**

@@ -40,6 +40,7 @@ public final class VolumeManager {
     private final CsiMounter drivers;
     private final ImageVolumeStore images;
     private final VolumeOperationListener listener;
+    private final KubeletPodsView view;
 
     /**
      * @param configSource reads ConfigMaps and Secrets for Pods that are starting
@@ -60,6 +61,7 @@ public final class VolumeManager {
         this.certificates = backends.certificates();
         this.drivers = backends.drivers();
         this.images = backends.images();
+        this.view = new KubeletPodsView(directories, drivers.directory());
     }
 
     /**
@@ -69,10 +71,12 @@ public final class VolumeManager {
      * @throws VolumeException for the first volume that cannot be set up
      */
     public List<String> prepare(Pod pod, PodAddresses addresses) {
+        view.startFor(pod, this::uids);
         var warnings = new ArrayList<String>();
         for (var setup : setups(pod, addresses, configSource, warnings)) {
             run(setup, VolumePlugin::prepare);
         }
+        view.update(PodAccessors.uid(pod));
         return warnings;
     }
 
@@ -271,8 +275,12 @@ public final class VolumeManager {
         tokens.forget(uid);
         certificates.forget(uid);
         try {
-            HostMounts.unmountBelow(directories.of(uid));
-            SafeTreeRemover.remove(directories.all(), uid);
+            view.remove(
+                    uid,
+                    () -> {
+                        HostMounts.unmountBelow(directories.of(uid));
+                        SafeTreeRemover.remove(directories.all(), uid);
+                    });
             images.removeUnused();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -90,6 +90,14 @@ class PvcVolumePluginTest {
         claims.bound("c", directory.toString());
         var pod = with(volume().withNewPersistentVolumeClaim("c", false).build());
         assertThat(prepared(pod)).isEqualTo(directory);
+        assertThat(
+                        Files.readSymbolicLink(
+                                new PodDirectories(data)
+                                        .volume(
+                                                pod.getMetadata().getUid(),
+                                                "kubernetes.io~local-volume",
+                                                "pv-c")))
+                .isEqualTo(directory);
         claims.claims.clear();
         assertThat(prepared(pod)).as("while the API has nothing to say").isEqualTo(directory);
         assertThat(plugin.readOnly(pod.getSpec().getVolumes().getFirst())).isFalse();
