@@ -61,8 +61,8 @@ final class NetnsHostAccess implements PrivilegedHostAccess, AutoCloseable {
     }
 
     @Override
-    public boolean run(List<String> command) throws InterruptedException {
-        return !real || commands.run(inside(command));
+    public String output(List<String> command) throws InterruptedException {
+        return real ? commands.output(inside(command)) : "";
     }
 
     /** The test must not change this host's kernel settings. */

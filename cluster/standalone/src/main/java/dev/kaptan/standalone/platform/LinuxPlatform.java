@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The platform for Linux, with systemd as the service manager. */
@@ -18,8 +16,6 @@ final class LinuxPlatform extends PosixPlatform {
     private static final long MIN_FREE_MIB = 700;
     private static final long MIN_INOTIFY_INSTANCES = 512;
     private static final long MIN_INOTIFY_WATCHES = 65_536;
-    private static final Pattern FORWARD_DROP =
-            Pattern.compile("(?m)^-P FORWARD DROP|hook forward.*policy drop");
 
     private final Path proc;
 
@@ -66,7 +62,6 @@ final class LinuxPlatform extends PosixPlatform {
         }
         if (isRoot()) {
             checkNft(diagnosis, networkTools);
-            checkFirewall(diagnosis);
         }
         var controllers = Path.of("/sys/fs/cgroup/cgroup.controllers");
         if (Files.exists(controllers) && !read(controllers).contains("memory")) {
@@ -126,20 +121,6 @@ final class LinuxPlatform extends PosixPlatform {
             diagnosis.problem(
                     "nft is missing, so Services do not work: "
                             + (failure.isEmpty() ? "install nftables" : failure));
-        }
-    }
-
-    private static void checkFirewall(DoctorReportPrinter diagnosis) throws InterruptedException {
-        var rules =
-                ExternalPrograms.run(List.of("iptables", "-S", "FORWARD")).output()
-                        + ExternalPrograms.run(List.of("nft", "list", "ruleset")).output();
-        var lowerCase = rules.toLowerCase(Locale.ROOT);
-        if (FORWARD_DROP.matcher(rules).find()
-                && !lowerCase.contains("docker")
-                && !lowerCase.contains("kaptan")) {
-            diagnosis.problem(
-                    "a firewall drops forwarded packets, so Pods have no network: allow traffic"
-                            + " from and to the Pod CIDR, usually 10.244.0.0/16");
         }
     }
 

@@ -100,11 +100,12 @@ public final class HelperContainerHostAccess
     }
 
     @Override
-    public synchronized boolean run(List<String> command) {
+    public synchronized @Nullable String output(List<String> command) {
         try {
-            return exec(command).exitCode() == 0;
+            var result = exec(command);
+            return result.exitCode() == 0 ? result.text() : null;
         } catch (IOException e) {
-            return false;
+            return null;
         }
     }
 

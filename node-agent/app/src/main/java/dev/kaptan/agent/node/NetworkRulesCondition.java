@@ -1,5 +1,7 @@
 package dev.kaptan.agent.node;
 
+import dev.kaptan.network.proxy.HostFirewall;
+
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 
@@ -44,7 +46,10 @@ public final class NetworkRulesCondition {
                 : condition
                         .withStatus("True")
                         .withReason("RulesNotInstalled")
-                        .withMessage(SUMMARY + failure)
+                        .withMessage(
+                                failure.startsWith(HostFirewall.BLOCKED)
+                                        ? failure
+                                        : SUMMARY + failure)
                         .build();
     }
 

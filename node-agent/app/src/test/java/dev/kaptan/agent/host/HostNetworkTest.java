@@ -87,9 +87,9 @@ class HostNetworkTest {
         }
 
         @Override
-        public boolean run(List<String> command) {
+        public String output(List<String> command) {
             programs.add(command.getFirst());
-            return succeeds;
+            return succeeds ? "" : null;
         }
 
         @Override

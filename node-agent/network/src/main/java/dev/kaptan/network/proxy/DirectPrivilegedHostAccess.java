@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,16 +71,14 @@ public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
     }
 
     @Override
-    public boolean run(List<String> command) throws InterruptedException {
+    public @Nullable String output(List<String> command) throws InterruptedException {
         try {
-            return process(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
+            var process = process(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            var output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return process.waitFor() == 0 ? output : null;
         } catch (IOException e) {
-            return false; // the program is not installed
+            return null; // the program is not installed
         }
     }
 

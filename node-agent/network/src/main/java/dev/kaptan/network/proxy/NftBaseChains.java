@@ -179,6 +179,36 @@ record NftBaseChains(ProxySettings settings) {
             }
             """;
 
+    /**
+     * The chains that mark the cluster's traffic for the {@link HostFirewall}. They run after DNAT
+     * and before the priority of firewalls. Other hosts' new connections stay unmarked, unless they
+     * are nodes. The first rule spares established connections the route lookup.
+     *
+     * <p>Format arguments: the statement that marks, {@link #INTERNAL} and {@link
+     * NftSyntax#FROM_OTHER_NODE}.
+     */
+    private static final String FIREWALL =
+            """
+            chain mark_internal {
+              ip saddr @bridged ct state established,related %1$s accept
+              %2$s %1$s accept
+            }
+            chain mark_input {
+              type filter hook input priority -80
+              jump mark_internal
+            }
+            chain mark_forward {
+              type filter hook forward priority -80
+              jump mark_internal
+              ip daddr @bridged ct state established,related %1$s accept
+              ip daddr @bridged meta mark and %3$s != 0 %1$s
+            }
+            chain mark_output {
+              type filter hook output priority -80
+              ip daddr @bridged %1$s
+            }
+            """;
+
     private String dropDnsRefusals() {
         var dns = settings.dns();
         return dns == null
@@ -209,6 +239,10 @@ record NftBaseChains(ProxySettings settings) {
                                 networks)
                         + "chain external {\n%s}\n".formatted(external)
                         + FILTER
+                        + FIREWALL.formatted(
+                                "meta mark set meta mark or " + HostFirewall.MARK,
+                                INTERNAL,
+                                NftSyntax.FROM_OTHER_NODE)
                         + RESTART.formatted(dropDnsRefusals())
                         + LOCALHOST.formatted(
                                 bridge,

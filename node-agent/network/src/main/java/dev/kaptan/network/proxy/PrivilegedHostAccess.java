@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,8 +17,13 @@ public interface PrivilegedHostAccess {
      */
     String runNft(String script) throws IOException, InterruptedException;
 
-    /** Runs a host command, discards its output and returns whether it succeeded. */
-    boolean run(List<String> command) throws InterruptedException;
+    /** Runs a host command. Returns its output, or null if it fails. */
+    @Nullable String output(List<String> command) throws InterruptedException;
+
+    /** Runs a host command and returns whether it succeeded. */
+    default boolean run(List<String> command) throws InterruptedException {
+        return output(command) != null;
+    }
 
     /** Writes 1 or 0 to a file under {@code /proc/sys} or {@code /sys}. */
     void setKernelFlag(Path file, boolean on) throws IOException, InterruptedException;

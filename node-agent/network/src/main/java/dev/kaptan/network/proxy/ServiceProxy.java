@@ -68,7 +68,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     private final ProxySettings settings;
     private final NftTableSyncer rules;
     private final PodBridgeConfigurer bridge;
-    private final DockerUserChainRule firewall;
+    private final HostFirewall firewall;
     private final ServiceCidrRouteInstaller routes;
     private final List<PodRouteGuard> routeGuards;
     private final ServicePortReader ports;
@@ -95,11 +95,12 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     /** When the first write stops waiting for HTTP proxies, from {@link System#nanoTime()}. */
     private @Nullable Long hostProxyDeadline;
 
-    /** When the container engine's firewall was last checked, from {@link System#nanoTime()}. */
+    /** When the host's firewall was last checked, from {@link System#nanoTime()}. */
     private long lastFirewallCheck;
 
     private volatile @Nullable String advertisedAddress;
     private volatile String lastFailure = "";
+    private volatile @Nullable String firewallProblem;
 
     private ServiceProxy(
             PrivilegedHostAccess host,
@@ -115,8 +116,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         this.rules = new NftTableSyncer(new NftScriptWriter(settings), host, flows);
         this.health = new ServiceHealthServer(settings.listenAddresses());
         this.bridge = new PodBridgeConfigurer(new InterfaceAddresses(), host);
-        this.firewall =
-                DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork());
+        this.firewall = new HostFirewall(host, settings.table(), settings.podNetwork());
         this.extraRules = extraRules;
         this.routes =
                 new ServiceCidrRouteInstaller(host, settings.podNetwork(), settings.networks());
@@ -172,7 +172,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             throws IOException, InterruptedException {
         new ServiceCidrRouteInstaller(host, podNetwork, serviceNetworks).remove();
         new PodRouteGuard(host, podNetwork).remove();
-        DockerUserChainRule.ofServices(host, table, podNetwork).remove();
+        new HostFirewall(host, table, podNetwork).remove();
         host.runNft(NftSyntax.deleteTables(table));
     }
 
@@ -289,7 +289,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             }
             if (!firewallRuleInstalled
                     || System.nanoTime() - lastFirewallCheck >= RESYNC_PERIOD.toNanos()) {
-                firewall.install(); // the engine rewrites its rules when it starts
+                firewallProblem = firewall.open(); // a firewall rewrites its rules when it reloads
                 lastFirewallCheck = System.nanoTime();
                 firewallRuleInstalled = true;
             }
@@ -390,6 +390,11 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     public @Nullable String failure() {
         var reason = lastFailure;
         return reason.isEmpty() ? null : reason;
+    }
+
+    /** Returns what the user must do about a firewall that cannot be opened, or null. */
+    public @Nullable String firewallProblem() {
+        return firewallProblem;
     }
 
     /**

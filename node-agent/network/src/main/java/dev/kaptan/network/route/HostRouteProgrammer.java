@@ -1,6 +1,6 @@
 package dev.kaptan.network.route;
 
-import dev.kaptan.network.proxy.DockerUserChainRule;
+import dev.kaptan.network.proxy.IptablesRule;
 import dev.kaptan.network.proxy.NftSyntax;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
@@ -34,7 +34,7 @@ final class HostRouteProgrammer {
 
     private final PrivilegedHostAccess host;
     private final InterHostNftTable table;
-    private final DockerUserChainRule firewall;
+    private final IptablesRule firewall;
     private final String device;
 
     /** The Pod CIDRs that have a route, or null before the first sync. */
@@ -51,11 +51,14 @@ final class HostRouteProgrammer {
     }
 
     /** Returns the firewall exception for traffic from other cluster hosts to Pods. */
-    private static DockerUserChainRule firewall(
-            PrivilegedHostAccess host, InterHostNftTable table) {
+    private static IptablesRule firewall(PrivilegedHostAccess host, InterHostNftTable table) {
         var marked = NftSyntax.FROM_OTHER_NODE + "/" + NftSyntax.FROM_OTHER_NODE;
-        return new DockerUserChainRule(
-                host, table.family(), table.name(), List.of("-m", "mark", "--mark", marked));
+        return new IptablesRule(
+                host,
+                table.family(),
+                IptablesRule.DOCKER_USER,
+                table.name(),
+                List.of("-m", "mark", "--mark", marked));
     }
 
     /**

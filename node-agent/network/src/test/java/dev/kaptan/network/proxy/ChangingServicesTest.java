@@ -148,8 +148,8 @@ class ChangingServicesTest {
                     }
 
                     @Override
-                    public boolean run(List<String> command) throws InterruptedException {
-                        return command.getFirst().equals(program) && host.run(command);
+                    public String output(List<String> command) throws InterruptedException {
+                        return command.getFirst().equals(program) ? host.output(command) : null;
                     }
 
                     @Override
@@ -409,15 +409,15 @@ class ChangingServicesTest {
                 iptables -A FORWARD -i pods -j ACCEPT
                 """);
         var firewall =
-                DockerUserChainRule.ofServices(
+                new HostFirewall(
                         new DirectPrivilegedHostAccess(), SETTINGS.table(), SETTINGS.podNetwork());
         var client = new EchoClient(testNetwork.outside, null);
         assertThat(client.withShortTimeout().request("tcp", TestNetwork.NODE, 30001))
                 .isEqualTo(EchoClient.TIME_OUT);
 
         testNetwork.node.call(() -> {
-            firewall.install();
-            firewall.install();
+            firewall.open();
+            firewall.open();
             return null;
         });
         assertThat(client.request("tcp", TestNetwork.NODE, 30001)).startsWith("p1");

@@ -25,8 +25,9 @@ class ScriptConntrackTest {
                     }
 
                     @Override
-                    public boolean run(List<String> command) {
-                        return commands.add(command);
+                    public String output(List<String> command) {
+                        commands.add(command);
+                        return "";
                     }
 
                     @Override

@@ -33,12 +33,12 @@ record NetworkRulesGate(
         @Nullable Path tools) {
 
     /**
-     * Returns why the nftables rules are not installed, or null if they are. At startup, waits
-     * briefly for the first attempt to install them.
+     * Returns why the rules are not all installed, or null if they are. At startup, waits briefly
+     * for the first attempt to install them.
      */
     @Nullable String failure() {
         if (proxy.failure() == null && proxy.awaitWorking()) {
-            return null;
+            return proxy.firewallProblem();
         }
         var reason = proxy.failure();
         if (reason == null) {
