@@ -2,6 +2,7 @@ package dev.kaptan.standalone.component;
 
 import dev.kaptan.cluster.component.Component;
 import dev.kaptan.linux.NodeNamespace;
+import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.install.Installation;
@@ -90,7 +91,7 @@ final class NodeAgentProcess implements Component {
         try {
             while (true) {
                 try {
-                    int code = run(builder.start());
+                    int code = run(builder.directory(ProcessDefaults.workingDirectory()).start());
                     LOG.warn("The agent of {} exited with code {}: restarting it", node, code);
                 } catch (IOException e) {
                     LOG.warn("The agent of {} cannot be started: {}", node, e.getMessage());

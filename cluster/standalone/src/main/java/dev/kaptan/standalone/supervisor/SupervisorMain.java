@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.standalone.control.ControlServer;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterConfig;
@@ -76,6 +77,7 @@ public record SupervisorMain(
      * @throws IOException if the data directory is not writable
      */
     public int run() throws IOException, InterruptedException {
+        ProcessDefaults.apply();
         try {
             DataDirectoryMarker.claim(dataDirectory);
             Files.createDirectories(layout().logs());
@@ -147,7 +149,8 @@ public record SupervisorMain(
         args.addAll(1, Installation.current().commandLines().heapOptions(heapBytes(config)));
         args.addAll(List.of(command, "--data-dir", dataDirectory.toString()));
         args.addAll(given);
-        var builder = new ProcessBuilder(args).inheritIO();
+        var builder =
+                new ProcessBuilder(args).directory(ProcessDefaults.workingDirectory()).inheritIO();
         var format = config.get(ClusterSetting.LOGGING_FORMAT);
         if (format != null) {
             builder.environment().put("KAPTAN_LOGGING_FORMAT", format);

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.service.CpuQuota;
 
 import java.io.IOException;
@@ -91,7 +92,12 @@ final class ContainerdProcess {
         }
     }
 
-    /** Starts containerd and returns once it is serving. */
+    /**
+     * Starts containerd and returns once it is serving.
+     *
+     * @param environment only its proxy and CA variables are passed on. Others, such as {@code
+     *     TMPDIR} or {@code NOTIFY_SOCKET}, would change how containers run
+     */
     void start(EngineBinaries engineBinaries, Map<String, String> environment)
             throws IOException, InterruptedException {
         new ContainerdLogRotator(files.log()).rotate();
@@ -107,9 +113,10 @@ final class ContainerdProcess {
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()))
                         .redirectInput(Path.of("/dev/null").toFile());
         builder.environment().clear();
-        builder.environment().putAll(environment);
+        builder.environment().putAll(RegistryEnvironment.of(environment).values());
         builder.environment().put("PATH", engineBinaries.searchPath());
-        awaitService(builder.start());
+        ProcessDefaults.apply();
+        awaitService(ProcessDefaults.start(builder));
     }
 
     private void awaitService(Process process) throws IOException, InterruptedException {
