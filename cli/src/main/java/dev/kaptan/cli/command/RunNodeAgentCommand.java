@@ -206,7 +206,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                 Thread.sleep(POLL_INTERVAL);
             }
         }
-        return "Node %s of %s is running but not ready: %s%n"
-                .formatted(member.node(), member.server(), reason);
+        return "kaptan: %s%s is NotReady: %s%n"
+                .formatted(ClusterReadiness.NOT_READY, member.node(), reason);
     }
 }

@@ -1,17 +1,24 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.service.RootCause;
+import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.container.OuterEngineSelector;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterLauncher;
 import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 import dev.kaptan.standalone.lifecycle.ClusterState;
+import dev.kaptan.standalone.process.ClusterReadiness;
 import dev.kaptan.standalone.startup.StopSignal;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -118,14 +125,16 @@ final class UpCommand implements Callable<Integer> {
         switch (state.phase()) {
             case PAUSED -> ResumeCommand.resume(cluster);
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
-            case RUNNING, STOPPED ->
-                    System.out.printf(
-                            "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"
-                                    + " %s; stop it with: %s%n",
-                            state.describeProcess(),
-                            cluster.layout().kubeconfig(),
-                            cluster.command("ui"),
-                            cluster.command("down"));
+            case RUNNING, STOPPED -> {
+                requireReadyNodes(cluster);
+                System.out.printf(
+                        "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"
+                                + " %s; stop it with: %s%n",
+                        state.describeProcess(),
+                        cluster.layout().kubeconfig(),
+                        cluster.command("ui"),
+                        cluster.command("down"));
+            }
         }
         if (!settings.isEmpty()) {
             System.out.println(
@@ -134,6 +143,25 @@ final class UpCommand implements Callable<Integer> {
                             + ": to change them, pass them to "
                             + cluster.command("restart")
                             + ".");
+        }
+    }
+
+    /** Repeating a start that has failed because of a node must not make it succeed. */
+    private static void requireReadyNodes(ClusterHandle cluster) throws IOException {
+        var layout = cluster.layout();
+        try (var client = ApiClientFactory.client(layout.kubeconfig())) {
+            var failure =
+                    ClusterReadiness.of(client.nodes().list().getItems())
+                            .failure(DataDirectoryLayout.children(layout.nodeDirectories()));
+            if (failure.isPresent()) {
+                throw new StartupException(failure.get(), null);
+            }
+        } catch (KubernetesClientException e) {
+            throw new StartupException(
+                    ClusterReadiness.NOT_READY
+                            + "its API server does not respond: "
+                            + RootCause.message(e),
+                    e);
         }
     }
 

@@ -1,8 +1,11 @@
 package dev.kaptan.standalone.lifecycle;
 
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.install.AotCache;
 import dev.kaptan.standalone.install.CommandLineBuilder;
+import dev.kaptan.standalone.process.ClusterReadiness;
 import dev.kaptan.standalone.startup.InterruptNotice;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.SupervisorMain;
@@ -49,6 +52,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      * Starts the cluster in the background, printing its progress and its ready message.
      *
      * @throws IllegalArgumentException if it does not start, or cannot apply all of its options
+     * @throws StartupException if it runs with them, but a node of this host is not ready
      */
     public SupervisorClient.Ready start(ClusterProcessRole role, List<String> flags)
             throws IOException, InterruptedException {
@@ -65,7 +69,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
                         List.of(
                                 "-Dlogback.configurationFile=logback-file.xml",
                                 "-Dkaptan.log=" + cluster.layout().log())));
-        var supervisor = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var supervisor =
+                ProcessDefaults.start(new ProcessBuilder(command).redirectErrorStream(true));
         supervisor.getOutputStream().close();
         // Read until the supervisor closes its output, which it does once its socket is listening.
         var output = new String(supervisor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -113,8 +118,11 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
                     "see %s and %s".formatted(cluster.layout().output(), cluster.layout().log()));
         }
         ready.message().lines().filter(line -> !line.startsWith(ERROR)).forEach(out::println);
-        if (firstError(ready.message()).isPresent()) {
-            throw failure(ready.message(), "");
+        var error = firstError(ready.message());
+        if (error.isPresent()) {
+            throw error.get().startsWith(ClusterReadiness.NOT_READY)
+                    ? new StartupException(error.get(), null)
+                    : new IllegalArgumentException(error.get());
         }
         return ready;
     }

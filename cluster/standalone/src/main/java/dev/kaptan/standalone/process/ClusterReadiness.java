@@ -42,6 +42,9 @@ import java.util.stream.Stream;
  */
 public record ClusterReadiness(List<NodeReport> nodes) {
 
+    /** The start of the error for nodes of this host that are not ready. */
+    public static final String NOT_READY = "the cluster is running, but ";
+
     /** The startup timeout on a host that is not under load. */
     private static final Duration BASE_TIMEOUT = Duration.ofSeconds(90);
 
@@ -87,6 +90,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                             NetworkRulesCondition.message(node.getStatus().getConditions()), ""));
         }
 
+        private String notReady() {
+            return name + " is NotReady: " + reason;
+        }
+
         /** Formats the warning for the startup output; empty if there is none. */
         public String warningLine() {
             return warning.isEmpty() ? "" : "  Warning: on %s, %s%n".formatted(name, warning);
@@ -94,10 +101,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * Waits until the API server is ready and every node has reported its status. NotReady counts
-     * as a report, after a short wait for the Pod network. Nodes that do not report within 90 s
-     * (longer on a loaded host) are returned as not ready. That does not fail the start, because a
-     * cause such as a broken webhook can only be fixed while the cluster runs.
+     * Waits until the API server and the nodes of this host are ready. Nodes that are not within 90
+     * s (longer on a loaded host), or whose engine is not running, are returned as not ready. That
+     * does not stop the cluster, because a cause such as a broken webhook can only be fixed while
+     * it runs.
      *
      * @param start the cluster's start time; status stored by an earlier run is ignored
      * @throws StartupException if the API server is not ready within the timeout
@@ -123,7 +130,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * Waits until the API server is ready and every node has reported its status.
+     * Waits until the API server and the nodes of this host are ready.
      *
      * @param timeout restarts when the API server becomes ready and when a node reports
      */
@@ -156,8 +163,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             }
             if (last.isPresent()
                     && last.get().names().containsAll(names)
-                    && (last.get().allReady()
-                            || last.get().isSettled() && System.nanoTime() - begin > maxWait)) {
+                    && (last.get().failure(names).isEmpty()
+                            || last.get().isSettled()
+                                    && System.nanoTime() - begin > maxWait
+                                    && !options.engine().mayBeRunning())) {
                 return last.get();
             }
             Thread.sleep(POLL_INTERVAL);
@@ -320,8 +329,13 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         return nodes.stream().noneMatch(node -> node.reason().startsWith(NO_NETWORK));
     }
 
-    private boolean allReady() {
-        return nodes.stream().allMatch(NodeReport::ready);
+    /** Returns why any of these nodes is not ready, in one line; empty if they all are. */
+    public Optional<String> failure(List<String> local) {
+        return nodes.stream()
+                .filter(node -> !node.ready() && local.contains(node.name()))
+                .map(NodeReport::notReady)
+                .reduce((first, second) -> first + "; " + second)
+                .map(NOT_READY::concat);
     }
 
     private List<String> names() {
@@ -347,11 +361,13 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                     "Pods wait until you install a CNI plugin, which must also enforce NetworkPolicies.%n"
                             .formatted();
         }
+        var local = options.nodeNames();
+        // The command that started the cluster fails with a line that has this prefix.
+        var error = failure(local).map("kaptan: %s%n"::formatted).orElse("");
         return nodes.stream()
+                .filter(node -> node.ready() || !local.contains(node.name()))
                 .map(node ->
-                        node.ready()
-                                ? node.warningLine()
-                                : "  %s is NotReady: %s%n".formatted(node.name(), node.reason()))
-                .collect(Collectors.joining("", head, ""));
+                        node.ready() ? node.warningLine() : "  %s%n".formatted(node.notReady()))
+                .collect(Collectors.joining("", head, error));
     }
 }

@@ -64,6 +64,20 @@ class ClusterReadinessTest {
     }
 
     @Test
+    void onlyTheNodesOfThisHostFailItsStart() {
+        var readiness =
+                ClusterReadiness.of(
+                        List.of(
+                                node("a", "True", null),
+                                node("b", "False", null),
+                                node("far", "False", null)));
+
+        assertThat(readiness.failure(List.of("a"))).isEmpty();
+        assertThat(readiness.failure(List.of("a", "b")))
+                .contains("the cluster is running, but b is NotReady: because");
+    }
+
+    @Test
     void upWarnsOfANodeWithoutRules() {
         var node =
                 new NodeBuilder(node("a", "True", "2026-01-01T00:00:05Z"))

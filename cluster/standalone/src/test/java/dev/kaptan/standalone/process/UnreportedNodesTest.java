@@ -111,7 +111,10 @@ class UnreportedNodesTest {
                 """);
         assertThat(await().describe(OPTIONS))
                 .contains("0 of 1 nodes ready")
-                .contains("node-1 is NotReady: it has not reported its status since startup");
+                .contains(
+                        "\n"
+                            + "kaptan: the cluster is running, but node-1 is NotReady: it has not"
+                            + " reported its status since startup");
         assertThat(requests)
                 .as("a cluster whose KMS plug-in is gone comes up")
                 .contains("/readyz?exclude=kms-providers&exclude=disk-space");
