@@ -43,6 +43,7 @@ public final class VolumeManager {
     private final CsiMounter drivers;
     private final ImageVolumeStore images;
     private final VolumeOperationListener listener;
+    private final KubeletPodsView view;
 
     /** The names of the volumes that have been set up, by Pod UID. */
     private final Map<String, Set<String>> mounted = new ConcurrentHashMap<>();
@@ -66,6 +67,7 @@ public final class VolumeManager {
         this.certificates = backends.certificates();
         this.drivers = backends.drivers();
         this.images = backends.images();
+        this.view = new KubeletPodsView(directories, drivers.directory());
     }
 
     /**
@@ -76,6 +78,7 @@ public final class VolumeManager {
      * @throws VolumeException for the first volume that cannot be set up
      */
     public void prepare(Pod pod, PodAddresses addresses, BiConsumer<String, String> warnings) {
+        view.startFor(pod, this::uids);
         forEach(
                 pod,
                 addresses,
@@ -91,6 +94,7 @@ public final class VolumeManager {
                         e.report(warnings);
                     }
                 });
+        view.update(PodAccessors.uid(pod));
     }
 
     /**
@@ -310,8 +314,12 @@ public final class VolumeManager {
         tokens.forget(uid);
         certificates.forget(uid);
         try {
-            HostMounts.unmountBelow(directories.of(uid));
-            SafeTreeRemover.remove(directories.all(), uid);
+            view.remove(
+                    uid,
+                    () -> {
+                        HostMounts.unmountBelow(directories.of(uid));
+                        SafeTreeRemover.remove(directories.all(), uid);
+                    });
             images.removeUnused();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
