@@ -35,6 +35,10 @@ record AuthUrl(
             Pattern.compile(
                     "(https?|\\$scheme)://(\\$(?:best_http_|http_)?host|[-A-Za-z0-9.]+)(?::([0-9]{1,5}))?((?:[/?]|\\$request_uri)\\S*)?");
     private static final Pattern SERVICE = Pattern.compile("([^.]+)\\.([^.]+)(\\.svc(?:\\..*)?)?");
+
+    /** The one variable that is known early enough to select a Service. */
+    private static final Pattern NAMESPACE = Pattern.compile("\\$(?:namespace\\b|\\{namespace})");
+
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
     private static final int MAX_PORT = 65_535;
@@ -43,7 +47,9 @@ record AuthUrl(
      * @throws IllegalArgumentException if the URL is invalid or not allowed for the Ingress
      */
     static AuthUrl parse(String text, Ingress ingress, IngressHostOwnership owners) {
-        var url = URL.matcher(text);
+        var url =
+                URL.matcher(
+                        NAMESPACE.matcher(text).replaceAll(ingress.getMetadata().getNamespace()));
         if (!url.matches()) {
             throw new IllegalArgumentException(
                     "it must be an http or https URL whose host is a name or $host");
@@ -94,8 +100,11 @@ record AuthUrl(
     }
 
     /** Returns the request for this URL as a router sees it. */
-    IncomingRequest requestFor(IncomingRequest original, String method) {
-        var parts = target.expand(original).split("\\?", 2);
+    IncomingRequest requestFor(NginxVariables variables, String method) {
+        var original = variables.request();
+        var parts =
+                target.expand(variables, (_, value) -> NginxUri.encodeTarget(value))
+                        .split("\\?", 2);
         return new IncomingRequest(
                 method,
                 host.text().startsWith("$") ? original.host() : host.text(),

@@ -161,6 +161,12 @@ final class BasicAuth {
                 : new RoutingDecision.Deferred(() -> verify(user, password, hash, granted));
     }
 
+    /** Returns the user that a request names, or an empty string. Checks no password. */
+    static String userOf(IncomingRequest request) {
+        var credentials = credentials(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+        return credentials.substring(0, Math.max(0, credentials.indexOf(':')));
+    }
+
     /** Returns {@code user:password}, or an empty string if the header has none. */
     private static String credentials(@Nullable String header) {
         try {

@@ -3,7 +3,6 @@ package dev.kaptan.network.ingress;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.client.ingress.IngressClasses;
-import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.ingress.RequestHeaderRules.Header;
 
@@ -110,12 +109,12 @@ record ExternalAuth(
     }
 
     RoutingDecision guard(
-            IncomingRequest request, IngressRouter router, Supplier<RoutingDecision> granted) {
-        var asked = url.requestFor(request, method);
+            NginxVariables variables, IngressRouter router, Supplier<RoutingDecision> granted) {
+        var asked = url.requestFor(variables.ofSubrequest(), method);
         var backend = url.backend();
         if (backend != null) {
             return ask(
-                    request,
+                    variables,
                     new RoutingDecision.Forward(
                             backend, asked.target(), _ -> {}, _ -> {}, url.options()),
                     granted);
@@ -124,15 +123,15 @@ record ExternalAuth(
                 asked,
                 route -> {
                     var forward = route == null ? null : route.forwardSubrequest(asked);
-                    return forward == null ? FAILED : ask(request, forward, granted);
+                    return forward == null ? FAILED : ask(variables, forward, granted);
                 });
     }
 
     private RoutingDecision ask(
-            IncomingRequest request,
+            NginxVariables variables,
             RoutingDecision.Forward forward,
             Supplier<RoutingDecision> granted) {
-        Consumer<HttpHeaders> own = outgoing -> headers.apply(request, outgoing);
+        var own = headers.changes(variables.ofSubrequest());
         return new RoutingDecision.Subrequest(
                 method,
                 new RoutingDecision.Forward(
@@ -141,11 +140,11 @@ record ExternalAuth(
                         own.andThen(forward.requestHeaders()),
                         _ -> {},
                         forward.options()),
-                response -> response == null ? FAILED : decide(request, response, granted));
+                response -> response == null ? FAILED : decide(variables, response, granted));
     }
 
     private RoutingDecision decide(
-            IncomingRequest request, HttpResponse response, Supplier<RoutingDecision> granted) {
+            NginxVariables variables, HttpResponse response, Supplier<RoutingDecision> granted) {
         var received = response.headers();
         Consumer<HttpHeaders> cookies =
                 sent -> sent.add("Set-Cookie", received.getAll("Set-Cookie"));
@@ -154,7 +153,7 @@ record ExternalAuth(
             return new RoutingDecision.Filtered(
                     granted.get(),
                     outgoing -> {
-                        copied.apply(request, outgoing);
+                        copied.removals(variables.request()).accept(outgoing);
                         copied.headers()
                                 .forEach(each ->
                                         outgoing.set(each.name(), received.getAll(each.name())));
@@ -165,7 +164,7 @@ record ExternalAuth(
         boolean unauthorized = status == HttpResponseStatus.UNAUTHORIZED.code();
         if (unauthorized && signIn != null) {
             return new RoutingDecision.Redirect(
-                    HttpResponseStatus.FOUND.code(), signIn.expand(request), cookies);
+                    HttpResponseStatus.FOUND.code(), signIn.expand(variables), cookies);
         }
         if (!unauthorized && status != HttpResponseStatus.FORBIDDEN.code()) {
             return FAILED;

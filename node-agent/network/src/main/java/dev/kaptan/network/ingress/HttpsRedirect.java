@@ -17,11 +17,6 @@ import java.util.function.Predicate;
  */
 record HttpsRedirect(boolean withTls, boolean always, boolean keepsTrailingSlash) {
 
-    /**
-     * Certificate authorities fetch these paths over HTTP, so ingress-nginx never redirects them.
-     */
-    static final String ACME_PATH = "/.well-known/acme-challenge";
-
     static HttpsRedirect of(NginxAnnotations annotations, boolean byDefault) {
         return new HttpsRedirect(
                 annotations.flag("ssl-redirect", byDefault),
@@ -34,11 +29,7 @@ record HttpsRedirect(boolean withTls, boolean always, boolean keepsTrailingSlash
         if (request.secure() || !(always || (withTls && hasCertificate.test(request.host())))) {
             return null;
         }
-        var target = request.target();
-        var kept =
-                keepsTrailingSlash || !target.endsWith("/")
-                        ? target
-                        : target.substring(0, target.length() - 1);
+        var kept = keepsTrailingSlash ? request.target() : Redirects.withoutTrailingSlash(request);
         return new RoutingDecision.Redirect(
                 HttpResponseStatus.PERMANENT_REDIRECT.code(),
                 "https://" + request.host() + kept,

@@ -22,11 +22,14 @@ import java.util.regex.Pattern;
  * What the annotations of an Ingress ask of the proxy, with the meaning that ingress-nginx gives
  * them.
  *
+ * @param ingress its name
  * @param regex whether the paths are regular expressions
  * @param canary null unless the Ingress only gets some requests of another
  * @param passthrough whether TLS connections for its hosts go to the Pod unread
+ * @param forwardedPrefix the header that only a rewritten request gets
  */
 record IngressOptions(
+        String ingress,
         Refusal refusal,
         SourceRanges sources,
         @Nullable RateLimits limits,
@@ -41,6 +44,7 @@ record IngressOptions(
         @Nullable CookieAffinity affinity,
         boolean passthrough,
         RequestHeaderRules requestHeaders,
+        RequestHeaderRules forwardedPrefix,
         ForwardOptions forwarding) {
 
     /** The options of an Ingress whose annotations could not be read. */
@@ -71,7 +75,7 @@ record IngressOptions(
         var auth = BasicAuth.of(ingress.getMetadata().getNamespace(), annotations, secrets);
         var redirect = HttpsRedirect.of(annotations, IngressClasses.isNginx(ingress));
         boolean regex = annotations.flag("use-regex", false);
-        var rewrite = annotations.essential("rewrite-target", RewriteTarget::new);
+        var rewrite = annotations.essentialUnlessEmpty("rewrite-target", RewriteTarget::parse);
         var limits = RateLimits.of(ingress, annotations);
         var externalAuth = ExternalAuth.of(ingress, annotations, owners);
         var redirects = Redirects.of(annotations);
@@ -80,6 +84,7 @@ record IngressOptions(
         var affinity = CookieAffinity.of(annotations);
         boolean passthrough = annotations.flag("ssl-passthrough", false);
         var forwarding = forwarding(annotations);
+        var prefix = RequestHeaderRules.forwardedPrefix(annotations, rewrite != null);
         var requestHeaders =
                 RequestHeaderRules.of(annotations, auth != null, IngressClasses.isNginx(ingress));
         boolean hostWide = UnsupportedAnnotations.report(annotations);
@@ -88,6 +93,7 @@ record IngressOptions(
                         ? Refusal.WHOLE_HOSTS
                         : annotations.isRefused() ? Refusal.OWN_RULES : Refusal.NONE;
         return new IngressOptions(
+                ingress.getMetadata().getName(),
                 refusal,
                 sources,
                 limits,
@@ -97,11 +103,12 @@ record IngressOptions(
                 redirects,
                 cors,
                 regex,
-                rewrite == null || rewrite.template().isEmpty() ? null : rewrite,
+                rewrite,
                 canary,
                 affinity,
                 passthrough,
                 requestHeaders,
+                prefix,
                 forwarding);
     }
 
@@ -111,6 +118,7 @@ record IngressOptions(
                         new IngressBuilder().withNewMetadata().endMetadata().build(),
                         (_, _, _) -> {});
         return new IngressOptions(
+                "",
                 Refusal.WHOLE_HOSTS,
                 SourceRanges.of(none),
                 null,
@@ -124,6 +132,7 @@ record IngressOptions(
                 null,
                 null,
                 false,
+                RequestHeaderRules.NONE,
                 RequestHeaderRules.NONE,
                 ForwardOptions.DEFAULTS);
     }
@@ -142,7 +151,8 @@ record IngressOptions(
         return refusal != Refusal.NONE
                 || authenticates()
                 || limits != null
-                || !requestHeaders.headers().isEmpty();
+                || !requestHeaders.headers().isEmpty()
+                || !forwardedPrefix.headers().isEmpty();
     }
 
     boolean authenticates() {

@@ -8,6 +8,7 @@ import com.google.re2j.PatternSyntaxException;
 import dev.kaptan.helpers.RegexSizeCheck;
 import dev.kaptan.network.http.PathRule;
 
+import java.util.ArrayList;
 import java.util.function.IntFunction;
 
 /** The path of an Ingress rule. */
@@ -87,11 +88,23 @@ sealed interface IngressPath {
             return pattern.matcher(NginxUri.decode(requested)).find();
         }
 
-        /** Returns the decoded text of each group in a matching path, empty for an unused one. */
+        /**
+         * Returns the decoded text of each group in a matching path, empty for an unused one. Most
+         * requests need none, so the first call matches. Not thread-safe.
+         */
         IntFunction<String> groups(String requested) {
-            var matcher = pattern.matcher(NginxUri.decode(requested));
-            int count = matcher.find() ? matcher.groupCount() : 0;
-            return group -> group > count ? "" : requireNonNullElse(matcher.group(group), "");
+            var found = new ArrayList<String>();
+            return group -> {
+                if (found.isEmpty()) {
+                    var matcher = pattern.matcher(NginxUri.decode(requested));
+                    for (int i = 0, last = matcher.find() ? matcher.groupCount() : -1;
+                            i <= last;
+                            i++) {
+                        found.add(requireNonNullElse(matcher.group(i), ""));
+                    }
+                }
+                return group < found.size() ? found.get(group) : "";
+            };
         }
 
         @Override

@@ -210,13 +210,15 @@ final class IngressRouter {
      */
     RoutingDecision route(IncomingRequest request, Predicate<String> hasCertificate) {
         var host = aliases.get(request.host());
-        if (host != null && !request.path().startsWith(HttpsRedirect.ACME_PATH)) {
+        if (host != null) {
             return Redirects.fromAlias(request, host);
         }
         var candidates = candidates(request.host());
         var appRoot = candidates.isEmpty() ? null : candidates.getFirst().appRoot();
-        if (appRoot != null && request.path().equals("/")) {
-            return Redirects.to(HttpResponseStatus.FOUND.code(), appRoot.expand(request));
+        if (appRoot != null && NginxUri.decode(request.path()).equals("/")) {
+            return Redirects.to(
+                    HttpResponseStatus.FOUND.code(),
+                    appRoot.expand(NginxVariables.of(request, null)));
         }
         return resolve(
                 candidates,

@@ -40,7 +40,7 @@ final class NginxSnippet {
                     at++;
                 }
                 var word = snippet.substring(start, at + 1);
-                if (word.contains("{") || word.contains("}")) {
+                if (!word.replaceAll("\\$\\{\\w+}", "").matches("[^{}]*")) {
                     return null;
                 }
                 words.add(word);

@@ -1,18 +1,16 @@
 package dev.kaptan.network.ingress;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.network.http.IncomingRequest;
-
-import java.net.URLEncoder;
-import java.util.function.Function;
+import java.util.function.BinaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Text with nginx variables, which stand for parts of a request. */
+/** Text with {@link NginxVariables}, written as {@code $name} or {@code ${name}}. */
 record NginxTemplate(String text) {
     private static final Pattern PRINTABLE = Pattern.compile("[ -~]*");
-    private static final Pattern VARIABLE = Pattern.compile("\\$(\\w*)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|([1-9]|\\w*))");
 
     /** Limits how much longer than the request the result can be. */
     private static final int MAX_VARIABLES = 16;
@@ -21,37 +19,30 @@ record NginxTemplate(String text) {
         if (!PRINTABLE.matcher(text).matches()) {
             throw new IllegalArgumentException("it must be printable ASCII");
         }
-        var used = VARIABLE.matcher(text).results().map(each -> each.group(1)).toList();
-        used.forEach(NginxTemplate::variable);
+        var used = VARIABLE.matcher(text).results().map(NginxTemplate::name).toList();
+        used.forEach(NginxVariables::lookUp);
         if (used.size() > MAX_VARIABLES) {
             throw new IllegalArgumentException("it has too many variables");
         }
     }
 
-    private static Function<IncomingRequest, String> variable(String name) {
-        return switch (name) {
-            case "host" -> IncomingRequest::host;
-            case "http_host", "best_http_host" -> request -> request.headers().get("Host", "");
-            case "scheme", "pass_access_scheme" -> NginxTemplate::scheme;
-            case "request_method" -> IncomingRequest::method;
-            case "request_uri" -> IncomingRequest::target;
-            case "escaped_request_uri" -> request -> URLEncoder.encode(request.target(), UTF_8);
-            case "remote_addr", "proxy_add_x_forwarded_for" ->
-                    request -> request.client().getHostAddress();
-            default ->
-                    throw new IllegalArgumentException(
-                            "the variable $" + name + " is not supported");
-        };
+    private static String name(MatchResult variable) {
+        return requireNonNullElse(variable.group(1), variable.group(2));
     }
 
-    static String scheme(IncomingRequest request) {
-        return request.secure() ? "https" : "http";
+    /** Returns a header value. A decoded path can have line breaks, which must not end it. */
+    String expand(NginxVariables variables) {
+        return expand(variables, (_, value) -> NginxUri.encodeControls(value));
     }
 
-    String expand(IncomingRequest request) {
+    /**
+     * @param encoder returns the text for a variable's name and value
+     */
+    String expand(NginxVariables variables, BinaryOperator<String> encoder) {
         return VARIABLE.matcher(text)
-                .replaceAll(
-                        each -> Matcher.quoteReplacement(variable(each.group(1)).apply(request)))
+                .replaceAll(each ->
+                        Matcher.quoteReplacement(
+                                encoder.apply(name(each), variables.get(name(each)))))
                 .strip();
     }
 }

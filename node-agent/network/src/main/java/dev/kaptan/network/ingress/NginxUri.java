@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
+import java.util.function.IntPredicate;
 
 /**
  * Converts between request paths and the form in which nginx matches and rewrites them. That form
@@ -49,11 +50,25 @@ final class NginxUri {
         return encode(plain, UNSAFE_IN_QUERY);
     }
 
+    /** Encodes only what a request line cannot have. */
+    static String encodeTarget(String text) {
+        return encode(text, "#");
+    }
+
+    /** Encodes only what a header value cannot have. */
+    static String encodeControls(String text) {
+        return encode(text, c -> (c < ' ' && c != '\t') || c == '\u007f');
+    }
+
     private static String encode(String plain, String unsafe) {
+        return encode(plain, c -> c <= ' ' || c > '~' || unsafe.indexOf(c) >= 0);
+    }
+
+    private static String encode(String plain, IntPredicate isUnsafe) {
         var encoded = new StringBuilder(plain.length());
         for (int at = 0; at < plain.length(); at++) {
             char c = plain.charAt(at);
-            if (c <= ' ' || c > '~' || unsafe.indexOf(c) >= 0) {
+            if (isUnsafe.test(c)) {
                 encoded.append('%').append(HEX.toHexDigits((byte) c));
             } else {
                 encoded.append(c);

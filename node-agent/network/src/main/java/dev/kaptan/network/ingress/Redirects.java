@@ -24,13 +24,14 @@ record Redirects(
     private static final Pattern URL = Pattern.compile("(?:https?://|\\$scheme://|/)\\S*");
     private static final Pattern PATH = Pattern.compile("/\\S+");
     private static final Pattern STATUS = Pattern.compile("30[0-8]");
+    private static final Pattern TEMPORAL_STATUS = Pattern.compile("30[0-7]");
     private static final String ORIGIN = "$scheme://$http_host";
 
     static Redirects of(NginxAnnotations annotations) {
         var permanent = annotations.essentialUnlessEmpty("permanent-redirect", Redirects::url);
         var temporal = annotations.essentialUnlessEmpty("temporal-redirect", Redirects::url);
         var permanentStatus = annotations.text("permanent-redirect-code", STATUS, "301");
-        var temporalStatus = annotations.text("temporal-redirect-code", STATUS, "302");
+        var temporalStatus = annotations.text("temporal-redirect-code", TEMPORAL_STATUS, "302");
         var appRoot =
                 annotations.optional(
                         "app-root",
@@ -61,6 +62,14 @@ record Redirects(
         var port = authority.contains(":") ? authority.substring(authority.indexOf(':')) : "";
         return to(
                 HttpResponseStatus.PERMANENT_REDIRECT.code(),
-                NginxTemplate.scheme(request) + "://" + host + port + request.target());
+                NginxVariables.scheme(request)
+                        + "://"
+                        + host
+                        + port
+                        + withoutTrailingSlash(request));
+    }
+
+    static String withoutTrailingSlash(IncomingRequest request) {
+        return request.target().replaceFirst("/$", "");
     }
 }

@@ -5,9 +5,9 @@ import dev.kaptan.network.http.IncomingRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -67,17 +67,7 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
         if (basicAuth) {
             headers.add(new Header("Authorization", ""));
         }
-        Map.of("upstream-vhost", "Host", "x-forwarded-prefix", "X-Forwarded-Prefix")
-                .forEach((annotation, name) -> {
-                    var header =
-                            annotations.essential(
-                                    annotation,
-                                    value ->
-                                            value.isEmpty()
-                                                    ? List.<Header>of()
-                                                    : List.of(new Header(name, value)));
-                    headers.addAll(Objects.requireNonNullElse(header, List.of()));
-                });
+        headers.addAll(header(annotations, "upstream-vhost", "Host"));
         try {
             headers.addAll(fromSnippet(annotations));
         } catch (IllegalArgumentException e) {
@@ -87,6 +77,24 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
                             .formatted(NginxAnnotations.PREFIX, SNIPPET, e.getMessage()));
         }
         return new RequestHeaderRules(headers, nginxClass);
+    }
+
+    /** Reads {@code x-forwarded-prefix}, which ingress-nginx applies only with a rewrite. */
+    static RequestHeaderRules forwardedPrefix(NginxAnnotations annotations, boolean rewrites) {
+        var headers = header(annotations, "x-forwarded-prefix", "X-Forwarded-Prefix");
+        if (!headers.isEmpty() && !rewrites) {
+            annotations.warn(
+                    IngressProblems.BAD_ANNOTATION,
+                    NginxAnnotations.PREFIX
+                            + "x-forwarded-prefix is ignored: it needs rewrite-target");
+        }
+        return new RequestHeaderRules(headers, false);
+    }
+
+    private static List<Header> header(
+            NginxAnnotations annotations, String annotation, String name) {
+        var header = annotations.essentialUnlessEmpty(annotation, value -> new Header(name, value));
+        return header == null ? List.of() : List.of(header);
     }
 
     /** Leaves the snippet unread if it has other directives, so that they are reported. */
@@ -135,10 +143,19 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
                 && UPGRADE_HEADER.matcher(words.get(1) + ": " + words.get(2)).matches();
     }
 
-    /** Changes the headers that go to the Pod. */
-    void apply(IncomingRequest request, HttpHeaders outgoing) {
-        // Computed first, because the request's headers may be the outgoing ones.
-        var values = headers.stream().map(each -> each.value().expand(request)).toList();
+    /** Returns the change to the headers that go to the Pod. */
+    Consumer<HttpHeaders> changes(NginxVariables variables) {
+        // Computed now, because the request's headers become the outgoing ones.
+        var values = headers.stream().map(each -> each.value().expand(variables)).toList();
+        return outgoing -> apply(variables.request(), values, outgoing);
+    }
+
+    /** Returns a change that removes these headers instead. */
+    Consumer<HttpHeaders> removals(IncomingRequest request) {
+        return outgoing -> apply(request, Collections.nCopies(headers.size(), ""), outgoing);
+    }
+
+    private void apply(IncomingRequest request, List<String> values, HttpHeaders outgoing) {
         if (plainNamesOnly || !headers.isEmpty()) {
             for (var name : List.copyOf(outgoing.names())) {
                 if (!isPlain(name) && (plainNamesOnly || imitatesRule(name))) {
@@ -146,8 +163,8 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
                 }
             }
         }
-        outgoing.set("X-Forwarded-Scheme", NginxTemplate.scheme(request))
-                .set("X-Scheme", NginxTemplate.scheme(request));
+        outgoing.set("X-Forwarded-Scheme", NginxVariables.scheme(request))
+                .set("X-Scheme", NginxVariables.scheme(request));
         for (int i = 0; i < headers.size(); i++) {
             outgoing.remove(headers.get(i).name());
             if (!values.get(i).isEmpty()) {

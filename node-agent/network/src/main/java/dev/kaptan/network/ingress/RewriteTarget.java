@@ -1,36 +1,25 @@
 package dev.kaptan.network.ingress;
 
-import static java.util.Objects.requireNonNullElse;
+import org.jspecify.annotations.Nullable;
 
-import dev.kaptan.network.http.IncomingRequest;
-
-import java.util.function.IntFunction;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The value of {@code rewrite-target}, which works as the replacement of nginx's {@code rewrite}.
+ *
+ * @param query what follows the first question mark, or null
  */
-record RewriteTarget(String template) {
+record RewriteTarget(String template, NginxTemplate path, @Nullable NginxTemplate query) {
 
-    private static final Pattern VARIABLE =
-            Pattern.compile("\\$(?:([1-9])|\\{([1-9])}|(host|scheme|request_uri)\\b)");
-
-    /** Limits how much longer than the client's a rewritten target can be. */
-    private static final int MAX_VARIABLES = 16;
-
-    RewriteTarget {
-        if (!template.chars().allMatch(c -> c > ' ' && c <= '~' && c != '#')) {
+    static RewriteTarget parse(String template) {
+        if (template.contains(" ") || template.contains("#")) {
             throw new IllegalArgumentException("it has characters that a URL cannot contain");
         }
-        if (VARIABLE.matcher(template).replaceAll("").contains("$")
-                || VARIABLE.matcher(template).results().count() > MAX_VARIABLES) {
-            throw new IllegalArgumentException(
-                    "the supported variables are $1 to $9, $host, $scheme and $request_uri, up to %d times"
-                            .formatted(MAX_VARIABLES));
-        }
+        var parts = template.replaceFirst("\\?$", "").split("\\?", 2);
+        return new RewriteTarget(
+                template,
+                new NginxTemplate(parts[0]),
+                parts.length > 1 ? new NginxTemplate(parts[1]) : null);
     }
 
     /** Returns whether the target is a URL, to which the client is redirected. */
@@ -41,43 +30,35 @@ record RewriteTarget(String template) {
     /**
      * Returns the new target. The client's query follows that of the template, unless the template
      * ends with a question mark.
-     *
-     * @param groups the decoded text of a group of the path's regular expression
      */
-    String apply(IncomingRequest request, IntFunction<String> groups) {
-        boolean dropsQuery = template.endsWith("?");
-        var parts = template.substring(0, template.length() - (dropsQuery ? 1 : 0)).split("\\?", 2);
-        var path = expand(parts[0], request, group -> NginxUri.encodePath(groups.apply(group)));
-        var target = new StringBuilder(isRedirect() || path.startsWith("/") ? path : "/" + path);
-        if (parts.length > 1) {
-            target.append('?')
-                    .append(
-                            expand(
-                                    parts[1],
-                                    request,
-                                    group -> NginxUri.encodeQueryValue(groups.apply(group))));
+    String apply(NginxVariables variables) {
+        var request = variables.request();
+        var newPath = path.expand(variables, this::inPath);
+        var target =
+                new StringBuilder(isRedirect() || newPath.startsWith("/") ? "" : "/")
+                        .append(newPath);
+        if (query != null) {
+            // nginx escapes groups only if the client's path had an escape or a plus sign.
+            boolean escapes = request.path().contains("%") || request.path().contains("+");
+            var newQuery =
+                    query.expand(
+                            variables,
+                            (name, value) ->
+                                    escapes && NginxVariables.isGroup(name)
+                                            ? NginxUri.encodeQueryValue(value)
+                                            : NginxUri.encodeTarget(value));
+            target.append('?').append(newQuery);
         }
-        if (!dropsQuery && request.query() != null && !request.query().isEmpty()) {
-            target.append(target.indexOf("?") < 0 ? '?' : '&').append(request.query());
+        if (!template.endsWith("?") && request.query() != null && !request.query().isEmpty()) {
+            target.append(query == null ? '?' : '&').append(request.query());
         }
         return target.toString();
     }
 
-    private static String expand(String text, IncomingRequest request, IntFunction<String> groups) {
-        return VARIABLE.matcher(text)
-                .replaceAll(variable -> Matcher.quoteReplacement(value(variable, request, groups)));
-    }
-
-    private static String value(
-            MatchResult variable, IncomingRequest request, IntFunction<String> groups) {
-        return switch (requireNonNullElse(variable.group(3), "")) {
-            case "host" -> request.host();
-            case "scheme" -> request.secure() ? "https" : "http";
-            case "request_uri" -> request.target();
-            default ->
-                    groups.apply(
-                            Integer.parseInt(
-                                    requireNonNullElse(variable.group(1), variable.group(2))));
-        };
+    /** nginx rewrites the decoded path, so a question mark in a variable starts no query. */
+    private String inPath(String name, String value) {
+        return isRedirect() && !NginxVariables.isGroup(name)
+                ? NginxUri.encodeTarget(value)
+                : NginxUri.encodePath(value);
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kaptan.testing.FreePort;
-
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -33,23 +30,17 @@ class NginxComparisonTest {
     /** The settings that ingress-nginx also has, as far as they concern what is passed on. */
     private static final String CONFIGURATION =
             """
-            daemon off; master_process off; pid nginx.pid; error_log stderr crit;
-            events {}
-            http {
-              access_log off; underscores_in_headers on; client_max_body_size 0;
-              client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;
-              uwsgi_temp_path uwsgi; scgi_temp_path scgi;
-              server {
-                listen 127.0.0.1:%d;
-                location / {
-                  proxy_pass http://127.0.0.1:%d;
-                  proxy_http_version 1.1; proxy_buffering off; proxy_redirect off;
-                  proxy_set_header Host $http_host;
-                  proxy_set_header X-Real-IP $remote_addr;
-                  proxy_set_header X-Forwarded-For $remote_addr;
-                  proxy_set_header X-Forwarded-Host $http_host;
-                  proxy_set_header X-Forwarded-Proto $scheme;
-                }
+            underscores_in_headers on;
+            server {
+              listen 127.0.0.1:%d;
+              location / {
+                proxy_pass http://127.0.0.1:%d;
+                proxy_http_version 1.1; proxy_buffering off; proxy_redirect off;
+                proxy_set_header Host $http_host;
+                proxy_set_header X-Real-IP $remote_addr;
+                proxy_set_header X-Forwarded-For $remote_addr;
+                proxy_set_header X-Forwarded-Host $http_host;
+                proxy_set_header X-Forwarded-Proto $scheme;
               }
             }
             """;
@@ -115,30 +106,10 @@ class NginxComparisonTest {
                         connection.send(response);
                     }
                 });
-        nginxPort = FreePort.any();
-        Files.writeString(
-                directory.resolve("nginx.conf"), CONFIGURATION.formatted(nginxPort, pod.port()));
-        var program =
-                Path.of(
-                        System.getenv()
-                                .getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin"),
-                        "nginx");
-        assertThat(program).as("run tools/install-test-tools").isExecutable();
         var nginx =
-                new ProcessBuilder(
-                                program.toString(),
-                                "-p",
-                                directory.toString(),
-                                "-c",
-                                "nginx.conf",
-                                "-e",
-                                "stderr")
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        proxy.closeLater(() -> nginx.destroyForcibly().waitFor());
-        while (nginx.isAlive() && !Files.exists(directory.resolve("nginx.pid"))) {
-            Thread.sleep(20);
-        }
+                NginxProcess.start(directory, port -> CONFIGURATION.formatted(port, pod.port()));
+        proxy.closeLater(nginx);
+        nginxPort = nginx.port();
     }
 
     @Test

@@ -60,7 +60,7 @@ final class IngressFixture implements AutoCloseable {
     private final HttpClient client = new HttpClient();
     private final HttpProxyServer proxy = new HttpProxyServer(this::choose, (_, _) -> true);
     private volatile IngressRouter router = IngressRouter.NONE;
-    private final int port = proxy.open(request -> router.route(request, _ -> false), null);
+    final int port = proxy.open(request -> router.route(request, _ -> false), null);
 
     IngressFixture() throws Exception {
         client.setFollowRedirects(false);
@@ -84,7 +84,7 @@ final class IngressFixture implements AutoCloseable {
                         metadata: {namespace: %s, name: %s, creationTimestamp: '%d'}
                         spec:
                           ingressClassName: nginx
-                          rules: [{host: %s, http: {paths: [{path: %s, pathType: Prefix, backend: {service: {name: %2$s, port: {number: 80}}}}]}}]
+                          rules: [{host: %s, http: {paths: [{path: '%s', pathType: Prefix, backend: {service: {name: %2$s, port: {number: 80}}}}]}}]
                         """
                                 .formatted(
                                         key.contains("/") ? key.split("/")[0] : "default",
@@ -123,8 +123,14 @@ final class IngressFixture implements AutoCloseable {
      * @param headers such as {@code a=b}
      */
     ContentResponse send(String method, String url, String... headers) throws Exception {
+        return send(port, method, url, headers);
+    }
+
+    /** Sends a request to any proxy. */
+    ContentResponse send(int proxyPort, String method, String url, String... headers)
+            throws Exception {
         sync();
-        return client.newRequest("127.0.0.1", port)
+        return client.newRequest("127.0.0.1", proxyPort)
                 .method(method)
                 .path(url.substring(url.indexOf('/')))
                 .headers(all -> {
@@ -143,6 +149,11 @@ final class IngressFixture implements AutoCloseable {
         return response.getStatus() == 200
                 ? response.getContentAsString().split(" ")[0]
                 : response.getStatus() + (location == null ? "" : " " + location);
+    }
+
+    /** Returns the port of a Service's first Pod. */
+    int portOf(String service) {
+        return pods.computeIfAbsent(service + " 0", this::start).getAddress().getPort();
     }
 
     private BackendEndpoint choose(ServiceBackend backend, List<BackendEndpoint> tried) {

@@ -152,7 +152,7 @@ class NginxAnnotationsTest {
     })
     void redirectsToHttps(
             String className, String annotations, boolean tls, String path, String expected) {
-        add("web", annotations, "/", HttpsRedirect.ACME_PATH)
+        add("web", annotations, "/", IngressRoute.ACME_PATH)
                 .getSpec()
                 .setIngressClassName(className);
         hasCertificate = tls;
@@ -231,6 +231,15 @@ class NginxAnnotationsTest {
         assertThat(result("/")).isEqualTo("401");
         logIn("bob:secret");
         assertThat(result("/")).isEqualTo("web");
+    }
+
+    @Test
+    void aRuleForAnAcmeChallengeNeedsNoPassword() {
+        secrets.put("users", Map.of("auth", "ann:{PLAIN}secret"));
+        add("web", AUTH, "/", IngressRoute.ACME_PATH + "/a");
+        assertThat(List.of("/a", "/b"))
+                .map(token -> result(IngressRoute.ACME_PATH + token))
+                .containsExactly("web", "401");
     }
 
     @Test

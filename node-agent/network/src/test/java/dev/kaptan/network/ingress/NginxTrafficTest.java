@@ -199,6 +199,65 @@ class NginxTrafficTest {
                 .isEqualTo("Bearer");
     }
 
+    @Test
+    void headersTakeTheGroupsOfThePathButNoLineBreak() throws Exception {
+        proxy.add("web", "h/([^/]+)/(.*)", "rewrite-target=/$2", "x-forwarded-prefix=/$1");
+
+        assertThat(proxy.result("h/shop%0D%0AX-User:%20root/a")).isEqualTo("web");
+        assertThat(proxy.received.get("web").getFirst("X-Forwarded-Prefix"))
+                .isEqualTo("/shop%0D%0AX-User: root");
+    }
+
+    @Test
+    void theAuthServerAndThePodGetTheSameRequestId() throws Exception {
+        var header = "snippet=proxy_set_header X-Id $req_id;";
+        proxy.add(
+                "web",
+                "h/",
+                "auth-url=http://auth.$namespace.svc/$service_name?v=$http_x_own",
+                "auth-response-headers=X-Target",
+                "auth-" + header,
+                "configuration-" + header);
+
+        proxy.send("GET", "h/", "X-Own=a b");
+        assertThat(proxy.received.get("web").getFirst("X-Target")).isEqualTo("/web?v=a%20b");
+        assertThat(proxy.received.get("web").getFirst("X-Id"))
+                .matches("[0-9a-f]{32}")
+                .isEqualTo(proxy.received.get("auth").getFirst("X-Id"));
+        proxy.send("GET", "h/", "X-Request-ID=given");
+        assertThat(proxy.received.get("web").getFirst("X-Id")).isEqualTo("given");
+    }
+
+    /** cert-manager's {@code http01-edit-in-place} adds such a path to the protected Ingress. */
+    @Test
+    void onlyARuleForAnAcmeChallengeNeedsNoCredentials() throws Exception {
+        var challenge = "h" + IngressRoute.ACME_PATH + "/token";
+        proxy.add("web", "h/", AUTH, "auth-response-headers=X-User");
+        assertThat(proxy.result(challenge, "Status-auth=401")).isEqualTo("401");
+
+        var solver = proxy.add("solver", challenge, AUTH, "auth-response-headers=X-User");
+        assertThat(proxy.result(challenge, "Status-auth=401", "X-User=root")).isEqualTo("solver");
+        assertThat(proxy.received.get("solver")).doesNotContainKey("X-user");
+
+        solver.getMetadata()
+                .getAnnotations()
+                .put(NginxAnnotations.PREFIX + "allowlist-source-range", "10.0.0.1");
+        assertThat(proxy.result(challenge)).isEqualTo("403");
+    }
+
+    @Test
+    void preflightsAndRedirectsPrecedeTheRestrictions() throws Exception {
+        var denied = "denylist-source-range=127.0.0.1";
+        proxy.add("web", "h/", denied, "force-ssl-redirect=true", "enable-cors=true");
+        proxy.add(
+                "old", "h/old", denied, "force-ssl-redirect=true", "permanent-redirect=http://new");
+
+        assertThat(proxy.send("OPTIONS", "h/a").getStatus()).isEqualTo(204);
+        assertThat(proxy.result("h/a")).isEqualTo("308 https://h/a");
+        assertThat(proxy.result("h/old")).isEqualTo("301 http://new");
+        assertThat(proxy.received).isEmpty();
+    }
+
     /** This is how oauth2-proxy's documentation sets it up. */
     @ParameterizedTest
     @CsvSource({
@@ -264,6 +323,7 @@ class NginxTrafficTest {
     @ParameterizedTest
     @CsvSource({
         "app-root=/app, h:81/?q, 302 http://h:81/app",
+        "app-root=/$arg_to, h/?to=a, 302 http://h/a",
         "app-root=/app, h/app, web",
         "permanent-redirect=, h/app, web",
         "limit-rps=, h/app, web",
@@ -282,7 +342,7 @@ class NginxTrafficTest {
     @Test
     void anAliasDoesNotTakeTheHostOfAnotherIngress() throws Exception {
         proxy.add("web", "www.h/", "from-to-www-redirect=true");
-        assertThat(proxy.result("h/")).isEqualTo("308 http://www.h/");
+        assertThat(proxy.result("h/")).isEqualTo("308 http://www.h");
         proxy.add("other/tool", "h/");
 
         assertThat(proxy.result("h/")).isEqualTo("tool");

@@ -33,6 +33,7 @@ class RequestHeaderRulesTest {
                     .set("X-User", "root")
                     .set("X_User", "root")
                     .set("X_Other", "1")
+                    .set("X-Forwarded-Prefix", "/forged")
                     .set("X-Scheme", "https");
     private final List<Ingress> ingresses = new ArrayList<>();
     private Supplier<Secret> secret =
@@ -50,7 +51,9 @@ class RequestHeaderRulesTest {
                     configuration-snippet | proxy_set_header X-User $scheme://$host;          | X-User             | http://h.example
                     configuration-snippet | proxy_set_header X-User $remote_addr; # a comment | X-User             | 192.0.2.1
                     configuration-snippet | proxy_set_header Upgrade $http_upgrade;           | X-Scheme           | http
-                    x-forwarded-prefix    | /shop                                             | X-Forwarded-Prefix | /shop
+                    x-forwarded-prefix    | /shop                                             | X-Forwarded-Prefix |
+                    configuration-snippet | proxy_set_header X-User ${ingress_name}:$service_port$location_path; | X-User | h.example:80/
+                    upstream-vhost        | $service_name.$namespace.svc                      | Host               | web.default.svc
                     upstream-vhost        | inner.example                                     | Host               | inner.example
                     """)
     void anAnnotationSetsOrRemovesAHeader(
@@ -74,7 +77,7 @@ class RequestHeaderRulesTest {
                     configuration-snippet | more_clear_input_headers X-User;
                     configuration-snippet | grpc_set_header X-User "";
                     server-snippet        | proxy_set_header X-User "";
-                    upstream-vhost        | $service_name
+                    upstream-vhost        | $upstream_addr
                     """)
     void aHeaderThatCannotBeSetClosesTheRoute(String annotation, String value) {
         add("h.example", annotation, value);
@@ -87,7 +90,8 @@ class RequestHeaderRulesTest {
         add("h.example").getSpec().setIngressClassName("nginx");
 
         assertThat(forwarded().names())
-                .containsExactlyInAnyOrder("Host", "X-User", "X-Scheme", "X-Forwarded-Scheme");
+                .containsExactlyInAnyOrder(
+                        "Host", "X-User", "X-Forwarded-Prefix", "X-Scheme", "X-Forwarded-Scheme");
     }
 
     @Test
