@@ -15,12 +15,14 @@ import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
+import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Event;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -202,6 +206,26 @@ class HostNetworkTest {
                                 + " is reserved for the cluster or local to each host",
                         "a-tenant: the external address 127.0.0.1 is not routed to this Service: it"
                                 + " is reserved for the cluster or local to each host");
+    }
+
+    @Test
+    void aProxyTakesAPortOfLocalhostOnceAProgramHasClosedIt() throws Exception {
+        int port;
+        try (var program = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            port = program.getLocalPort();
+            var gateway = external("gateway", "10.96.0.7");
+            gateway.getSpec().getPorts().getFirst().setPort(port);
+            proxy.serve(ObjectKey.of(api.create(gateway)), new HostProxyEndpoint(Map.of(port, 1)));
+            proxy.start();
+            informers.start();
+            Polling.await(TIMEOUT).until(() -> !rejected.isEmpty() && proxy.hasWritten());
+            assertThat(rejected).singleElement().asString().endsWith("program listens there");
+        }
+        var rule = "127.0.0.1 . tcp . " + port + " : goto";
+        assertThat(host.scripts).noneMatch(script -> script.contains(rule));
+        proxy.checkHost(List.of());
+        Polling.await(TIMEOUT)
+                .until(() -> host.scripts.stream().anyMatch(script -> script.contains(rule)));
     }
 
     private static Service external(String name, String address, String... others) {

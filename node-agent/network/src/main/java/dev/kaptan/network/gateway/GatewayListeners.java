@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.HttpRouter;
-import dev.kaptan.network.http.LocalhostPortChecker;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.StreamRouter;
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
 
 import java.net.InetAddress;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +76,6 @@ final class GatewayListeners {
 
     private final HostProxyRegistry serviceProxy;
     private final Map<Port, OpenPort> ports = new HashMap<>();
-    private List<String> addresses = List.of();
 
     /**
      * Creates the listeners of a Gateway.
@@ -96,7 +93,7 @@ final class GatewayListeners {
      * Opens, updates and closes ports to match the desired configuration, keyed by Gateway port.
      */
     void update(Map<Port, PortConfig> desired) {
-        var changed = new HashSet<Port>();
+        var before = Map.copyOf(ports);
         for (var number : List.copyOf(ports.keySet())) {
             var port = ports.get(number);
             var portConfig = desired.get(number);
@@ -105,29 +102,17 @@ final class GatewayListeners {
                             || !portConfig.getClass().isInstance(port.config().get()))) {
                 port.closer().run();
                 ports.remove(number);
-                changed.add(number);
             }
         }
-        var added = new HashSet<Port>();
         desired.forEach((number, portConfig) -> {
             var port = ports.get(number);
             if (port == null) {
                 ports.put(number, open(portConfig));
-                added.add(number);
             } else {
                 port.config().set(portConfig);
             }
         });
-        if (!changed.isEmpty() || !added.isEmpty()) {
-            added.removeAll(changed); // this Gateway already listens on them
-            // The service proxy itself leaves the UDP ports of this host's programs alone.
-            addresses =
-                    LocalhostPortChecker.addresses(
-                            (addresses.isEmpty() ? ports.keySet() : added)
-                                    .stream()
-                                            .filter(port -> !port.udp())
-                                            .map(Port::number)
-                                            .toList());
+        if (!ports.equals(before)) {
             registerWithServiceProxy();
         }
     }
@@ -207,12 +192,8 @@ final class GatewayListeners {
         var tcp = new HashMap<Integer, Integer>();
         var udp = new HashMap<Integer, Integer>();
         ports.forEach((port, open) -> (port.udp() ? udp : tcp).put(port.number(), open.local()));
-        serviceProxy.serve(service, new HostProxyEndpoint(tcp, udp, addresses));
-        LOG.info(
-                "{} is served at ports {}{}",
-                service,
-                ports.keySet(),
-                addresses.isEmpty() ? "" : ", also on localhost");
+        serviceProxy.serve(service, new HostProxyEndpoint(tcp, udp));
+        LOG.info("{} is served at ports {}", service, ports.keySet());
     }
 
     void close() {

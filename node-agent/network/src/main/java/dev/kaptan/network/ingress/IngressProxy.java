@@ -14,7 +14,6 @@ import dev.kaptan.network.http.EndpointBalancer;
 import dev.kaptan.network.http.ExternalNameSelector;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.IncomingRequest;
-import dev.kaptan.network.http.LocalhostPortChecker;
 import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.SniKeyManager;
@@ -282,14 +281,8 @@ public final class IngressProxy implements AutoCloseable {
                         this::route,
                         new SniKeyManager(certificates::identities, IngressRouter::hosts),
                         () -> routes.passthrough());
-        var ports = Map.of(80, http, 443, https);
-        var addresses = LocalhostPortChecker.addresses(ports.keySet());
-        serviceProxy.serve(SERVICE, new HostProxyEndpoint(ports, addresses));
-        LOG.info(
-                addresses.isEmpty()
-                        ? "Ingresses are served, but not on localhost: another server uses port 80"
-                                + " or 443"
-                        : "Ingresses are served at http://localhost and https://localhost");
+        serviceProxy.serve(SERVICE, new HostProxyEndpoint(Map.of(80, http, 443, https)));
+        LOG.info("Ingresses are served at ports 80 and 443");
         return started;
     }
 

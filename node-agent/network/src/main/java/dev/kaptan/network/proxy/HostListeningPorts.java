@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /**
  * The addresses and ports that host processes listen on ({@code proc_net(5)}). Services cannot take
@@ -36,7 +35,7 @@ final class HostListeningPorts {
     private final Path sockets;
     private final Callable<Set<String>> addresses;
 
-    private record ListeningSocket(String address, int port) {}
+    private volatile Set<HostPort> lastRead = Set.of();
 
     /** Creates a reader for the sockets in the calling thread's network namespace. */
     HostListeningPorts(IpFamily family) {
@@ -50,50 +49,66 @@ final class HostListeningPorts {
         this.addresses = addresses;
     }
 
-    private static String key(String address, String protocol, int port) {
-        return address + " . " + protocol + " . " + port;
-    }
-
     /**
      * Returns the sockets in nftables syntax, such as {@code 127.0.0.1 . tcp . 5432}, or an empty
      * set on failure.
      */
     Set<String> read() {
+        lastRead = sockets();
         try {
             var own = addresses.call();
             var found = new HashSet<String>();
-            // An IPv6 socket can serve IPv4 too.
-            for (var version : family.select(List.of("", "6"), List.of("6"))) {
-                // The kernel lists listening TCP sockets first, so stop reading at the first other
-                // socket.
-                add("tcp", read("tcp" + version, TCP_LISTENS, true), own, found);
-                add(
-                        "udp",
-                        read("udp" + version, UDP_UNCONNECTED, false).stream()
-                                .filter(each -> each.port() < FIRST_EPHEMERAL_PORT)
-                                .toList(),
-                        own,
-                        found);
+            for (var each : lastRead) {
+                for (var address : addressesOf(each.address(), own)) {
+                    found.add(new HostPort(address, each.protocol(), each.number()).key());
+                }
             }
-
             return found;
         } catch (Exception e) {
-            LOG.debug("cannot read the host's listening sockets", e);
+            LOG.debug("cannot read the host's addresses", e);
             return Set.of();
         }
     }
 
-    private static void add(
-            String protocol, List<ListeningSocket> listening, Set<String> own, Set<String> found) {
-        for (var each : listening) {
-            (WILDCARDS.contains(each.address()) ? own : Set.of(each.address()))
-                    .forEach(address -> found.add(key(address, protocol, each.port())));
-        }
+    /** Returns whether a socket has opened or closed since the last {@link #read}. */
+    boolean hasChanged() {
+        return !sockets().equals(lastRead);
     }
 
-    private List<ListeningSocket> read(String file, String state, boolean first)
+    /**
+     * Returns the addresses of this family that a socket takes. An IPv6 wildcard can serve IPv4
+     * too. The name {@code localhost} leads to both families, so a socket of either takes both.
+     */
+    private Set<String> addressesOf(String bound, Set<String> own) {
+        var ofSocket = IpFamily.of(bound);
+        if (bound.equals("::") || (ofSocket == family && WILDCARDS.contains(bound))) {
+            return own;
+        }
+        if (WILDCARDS.contains(bound) || bound.equals(IpAddresses.loopback(ofSocket))) {
+            return Set.of(IpAddresses.loopback(family));
+        }
+        return ofSocket == family ? Set.of(bound) : Set.of();
+    }
+
+    private Set<HostPort> sockets() {
+        var found = new HashSet<HostPort>();
+        try {
+            for (var version : List.of("", "6")) {
+                // The kernel lists listening TCP sockets first, so stop at the first other one.
+                found.addAll(read("tcp", version, TCP_LISTENS, true));
+                read("udp", version, UDP_UNCONNECTED, false).stream()
+                        .filter(each -> each.number() < FIRST_EPHEMERAL_PORT)
+                        .forEach(found::add);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("cannot read the host's listening sockets", e);
+        }
+        return found;
+    }
+
+    private List<HostPort> read(String protocol, String version, String state, boolean first)
             throws IOException {
-        var path = sockets.resolve(file);
+        var path = sockets.resolve(protocol + version);
         if (!Files.exists(path)) {
             return List.of(); // no IPv6
         }
@@ -102,21 +117,18 @@ final class HostListeningPorts {
             return (first
                             ? all.takeWhile(words -> words[3].equals(state))
                             : all.filter(words -> words[3].equals(state)))
-                    .flatMap(words -> parse(words[1]))
+                    .map(words -> parse(protocol, words[1]))
                     .toList();
         }
     }
 
-    /**
-     * Parses an entry like {@code 0100007F:1538}. Returns nothing if it does not serve the family.
-     */
-    private Stream<ListeningSocket> parse(String text) {
+    /** Parses an entry like {@code 0100007F:1538}. */
+    private static HostPort parse(String protocol, String text) {
         int colon = text.indexOf(':');
-        int port = Integer.parseInt(text.substring(colon + 1), 16);
-        var address = IpAddresses.fromProcHex(text.substring(0, colon));
-        return address.equals("::") || IpFamily.of(address) == family
-                ? Stream.of(new ListeningSocket(address, port))
-                : Stream.of();
+        return new HostPort(
+                IpAddresses.fromProcHex(text.substring(0, colon)),
+                protocol,
+                Integer.parseInt(text.substring(colon + 1), 16));
     }
 
     /** Returns the claims that exempt these sockets from Service rules. */

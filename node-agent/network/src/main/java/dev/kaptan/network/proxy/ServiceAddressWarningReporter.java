@@ -27,7 +27,6 @@ final class ServiceAddressWarningReporter {
     private final WarningEventReporter warningEvents;
     private final BiFunction<String, String, @Nullable Service> services;
     private final Map<ObjectKey, List<String>> rejectedAddresses = new HashMap<>();
-    private final Map<ObjectKey, List<String>> yieldedPorts = new HashMap<>();
     private final Map<ObjectKey, List<String>> oversized = new HashMap<>();
     private final Map<String, Integer> eventCounts = new HashMap<>();
 
@@ -48,13 +47,6 @@ final class ServiceAddressWarningReporter {
         set(rejectedAddresses, service, addresses);
     }
 
-    /**
-     * Records the ports on the host that an Ingress or Gateway leaves to the host ports of Pods.
-     */
-    void setYieldedPorts(ObjectKey service, List<String> ports) {
-        set(yieldedPorts, service, ports);
-    }
-
     /** Records the warnings about the {@link ServiceLimits} that a Service exceeds. */
     void setLimitWarnings(ObjectKey service, List<String> warnings) {
         set(oversized, service, warnings);
@@ -73,8 +65,12 @@ final class ServiceAddressWarningReporter {
      * Emits the warning Events for all Services.
      *
      * @param listening the sockets of host processes, from {@link HostListeningPorts#read}
+     * @param refusals the ports of the host that Ingresses and Gateways do not get
      */
-    void report(DesiredNftRules rules, Set<String> listening) {
+    void report(
+            DesiredNftRules rules,
+            Set<String> listening,
+            List<HostPortAllocator.Refusal> refusals) {
         eventCounts.clear();
         oversized.forEach((key, warnings) -> {
             var service = services.apply(key.requiredNamespace(), key.name());
@@ -88,13 +84,11 @@ final class ServiceAddressWarningReporter {
                                 service.toString(),
                                 "the external address %s is not routed to this Service: it is reserved for the cluster or local to each host"
                                         .formatted(address))));
-        yieldedPorts.forEach((service, ports) ->
-                ports.forEach(port ->
-                        report(
-                                service.toString(),
-                                port
-                                        + " is not routed to this Service: a Pod has it as its"
-                                        + " hostPort")));
+        refusals.forEach(each ->
+                report(
+                        each.service().toString(),
+                        "%s is not routed to this Service: %s"
+                                .formatted(describe(each.port().key()), each.reason())));
         rules.lostClaims()
                 .forEach(lost ->
                         report(

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -45,14 +48,20 @@ final class ServicePortReader {
     /** The API servers' Service, the only one that may have loopback endpoints. */
     static final ObjectKey KUBERNETES_SERVICE = new ObjectKey("default", "kubernetes");
 
+    private static final Comparator<Service> OLDEST_FIRST =
+            Comparator.comparing((Service each) ->
+                            requireNonNullElse(each.getMetadata().getCreationTimestamp(), ""))
+                    .thenComparing(each -> ObjectKey.of(each).toString());
+
     private final ProxySettings settings;
     private final TopologyHints topology;
     private final ExternalIpFilter external;
     private final Map<ObjectKey, HostProxyEndpoint> hostServers = new ConcurrentHashMap<>();
-    private final Map<String, List<PodHostPort>> hostPorts = new ConcurrentHashMap<>();
+    private final HostPortAllocator hostPorts;
 
     ServicePortReader(ProxySettings settings, Supplier<String> zone) {
         this.settings = settings;
+        this.hostPorts = new HostPortAllocator(settings.family(), HostPort::acceptsConnections);
         this.topology = new TopologyHints(settings.nodes(), zone);
         this.external =
                 new ExternalIpFilter(
@@ -82,37 +91,24 @@ final class ServicePortReader {
         }
     }
 
-    /**
-     * Replaces the host ports of a Pod, and returns the Services whose routing may depend on them.
-     */
-    Set<ObjectKey> setHostPorts(String podUid, List<PodHostPort> ports) {
-        if (ports.isEmpty()) {
-            hostPorts.remove(podUid);
-        } else {
-            hostPorts.put(podUid, ports);
-        }
-        return Set.copyOf(hostServers.keySet());
+    HostPortAllocator hostPorts() {
+        return hostPorts;
     }
 
     /**
-     * Returns the ports on the host's addresses that a Service's proxy leaves to a Pod, as {@code
-     * ADDRESS:PORT}.
+     * Allocates the host's ports to the proxies whose Services exist.
+     *
+     * @param listening from {@link HostListeningPorts#read}
      */
-    List<String> yieldedPorts(ObjectKey service) {
-        var server = server(service);
-        return server.addresses().stream()
-                .flatMap(address ->
-                        server.ports().keySet().stream()
-                                .filter(port -> isHostPort(address, "tcp", port))
-                                .map(port -> address + ":" + port))
-                .sorted()
-                .toList();
-    }
-
-    private boolean isHostPort(String address, String protocol, int port) {
-        return hostPorts.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(each -> each.serves(address, protocol, port));
+    HostPortAllocator.Allocation allocateHostPorts(
+            Function<ObjectKey, @Nullable Service> services, Set<String> listening) {
+        var proxies = new LinkedHashMap<ObjectKey, HostProxyEndpoint>();
+        hostServers.keySet().stream()
+                .flatMap(key -> Stream.ofNullable(services.apply(key)))
+                .sorted(OLDEST_FIRST)
+                .map(ObjectKey::of)
+                .forEach(key -> proxies.put(key, server(key)));
+        return hostPorts.allocate(proxies, listening);
     }
 
     /**
@@ -153,9 +149,7 @@ final class ServicePortReader {
                             () -> truncated.set(true));
             var all = orHostServer(own, port, addresses, server);
             var protocol = ServiceEndpoints.protocol(port.getProtocol());
-            var onHost =
-                    server.addresses().stream()
-                            .filter(address -> !isHostPort(address, protocol, port.getPort()));
+            var onHost = hostPorts.addressesOf(ObjectKey.of(service), protocol, port.getPort());
             ports.add(
                     new ServicePortInfo(
                             protocol,

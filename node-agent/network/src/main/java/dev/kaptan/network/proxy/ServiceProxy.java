@@ -7,7 +7,6 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.event.WarningEventReporter;
@@ -77,6 +76,10 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     private final Controller<SyncKey> controller;
     private final Set<ObjectKey> changed = new HashSet<>();
     private final Map<String, List<NftElementClaim>> changedHostPorts = new ConcurrentHashMap<>();
+
+    /** The Services that have or want a port of this host. */
+    private final Set<ObjectKey> onHost = ConcurrentHashMap.newKeySet();
+
     private final NftRuleSource extraRules;
     private final ServiceHealthServer health;
     private final HostListeningPorts listeningPorts;
@@ -98,7 +101,6 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     /** When the container engine's firewall was last checked, from {@link System#nanoTime()}. */
     private long lastFirewallCheck;
 
-    private volatile @Nullable String advertisedAddress;
     private volatile String lastFailure = "";
 
     private ServiceProxy(
@@ -210,22 +212,14 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         controller.queue().add(SyncKey.RULES);
     }
 
-    /**
-     * Sets the address at which other hosts reach the servers that later calls of {@link #serve}
-     * put on {@code localhost}.
-     */
+    /** Sets the address at which other hosts reach the proxies. Call it before {@link #start}. */
     public void advertise(String address) {
-        advertisedAddress =
-                IpAddress.isValid(address) && IpAddresses.isRoutableUnicast(address)
-                        ? address
-                        : null;
+        ports.hostPorts().advertise(address);
     }
 
     @Override
     public void serve(ObjectKey service, @Nullable HostProxyEndpoint server) {
-        ports.setHostProxy(
-                service,
-                server == null ? null : server.advertisedAt(advertisedAddress).in(family()));
+        ports.setHostProxy(service, server);
         enqueue(service);
     }
 
@@ -236,7 +230,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         var ports = all.stream().filter(port -> port.family() == family()).toList();
         changedHostPorts.put(
                 podUid, ports.stream().flatMap(port -> port.claims().stream()).toList());
-        this.ports.setHostPorts(podUid, ports).forEach(this::enqueue);
+        this.ports.hostPorts().setPodPorts(podUid, ports);
         controller.queue().add(SyncKey.RULES);
     }
 
@@ -257,7 +251,11 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         }
         long round = syncs.begin();
         long begun = System.nanoTime();
-        for (var service : drain()) {
+        var outdated = drain();
+        var listening = listeningPorts.read();
+        var allocation = ports.allocateHostPorts(services.store()::get, listening);
+        outdated.addAll(allocation.changed());
+        for (var service : outdated) {
             rules.replace(
                     service.toString(),
                     requireNonNullElse(isolation.call(service, () -> claims(service)), List.of()));
@@ -268,9 +266,8 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             rules.replace("/host-ports/" + uid, claims);
             changedHostPorts.remove(uid, claims);
         });
-        var listening = listeningPorts.read();
         rules.replace("/machine", HostListeningPorts.claims(listening));
-        addressWarnings.report(rules.desiredRules(), listening);
+        addressWarnings.report(rules.desiredRules(), listening, allocation.refusals());
         bridge.prepare(settings);
         rules.replace("/bridges", bridge.claims(settings));
         if (tableLost.getAndSet(false)) {
@@ -340,11 +337,11 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     }
 
     /**
-     * Schedules a sync if the host's routes to Pods or Services have changed. Cheap if not.
+     * Schedules a sync if the host's routes or the users of its ports have changed. Cheap if not.
      *
      * @param podCidrs {@code spec.podCIDRs} of this host's Node, empty until they are assigned
      */
-    public void checkRoutes(List<String> podCidrs) {
+    public void checkHost(List<String> podCidrs) {
         var local =
                 Stream.concat(podCidrs.stream(), Stream.ofNullable(settings.nodeNetwork()))
                         .map(IpPrefix::parseOrNull)
@@ -355,6 +352,10 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
                 && (!routeSources().equals(routeSources)
                         || routeGuards.stream().anyMatch(PodRouteGuard::isOutdated))) {
             routesChanged.set(true);
+            controller.queue().add(SyncKey.RULES);
+        }
+        if ((!onHost.isEmpty() || ports.hostPorts().hasPodPorts())
+                && (ports.hostPorts().releaseRedirected() || listeningPorts.hasChanged())) {
             controller.queue().add(SyncKey.RULES);
         }
     }
@@ -411,9 +412,9 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
                                         EndpointSliceIndex.of(slices, ObjectKey.of(service))));
     }
 
-    private List<ObjectKey> drain() {
+    private Set<ObjectKey> drain() {
         synchronized (changed) {
-            var all = List.copyOf(changed);
+            var all = new HashSet<>(changed);
             changed.clear();
             return all;
         }
@@ -425,7 +426,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
                 cached != null && (allServices || ports.hasHostServer(cached)) ? cached : null;
         addressWarnings.setRejectedAddresses(
                 key, service == null ? List.of() : ports.rejectedExternalIps(service));
-        addressWarnings.setYieldedPorts(key, ports.yieldedPorts(key));
+        onHost.remove(key);
         var warnings = new ArrayList<String>();
         if (service == null) {
             addressWarnings.setLimitWarnings(key, warnings);
@@ -434,7 +435,12 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         }
         var all = ports.of(service, EndpointSliceIndex.of(slices, key), warnings::add);
         addressWarnings.setLimitWarnings(key, warnings);
-
+        if (!ports.server(key).equals(HostProxyEndpoint.NONE)
+                || all.stream()
+                        .anyMatch(each ->
+                                each.nodePort() != 0 || !each.externalAddresses().isEmpty())) {
+            onHost.add(key);
+        }
         health.update(
                 key,
                 allServices ? ports.healthCheckPort(service) : 0,

@@ -364,8 +364,8 @@ class ChangingServicesTest {
         var service = scenario.service();
         var ports = new ServicePortReader(SETTINGS, () -> "");
         ports.setHostProxy(
-                ObjectKey.of(service),
-                new HostProxyEndpoint(Map.of(80, TestNetwork.TARGET_PORT), List.of("127.0.0.1")));
+                ObjectKey.of(service), new HostProxyEndpoint(Map.of(80, TestNetwork.TARGET_PORT)));
+        testNetwork.node.call(() -> ports.allocateHostPorts(_ -> service, Set.of()));
         reconciler.replace(
                 "default/s1",
                 ServiceRulePlanner.of(ports.of(service, List.of(scenario.slice()), _ -> {})));

@@ -53,7 +53,34 @@ class HostListeningPortsTest {
                         "127.0.0.1 . tcp . 80",
                         "192.0.2.7 . tcp . 80",
                         "192.0.2.7 . udp . 53",
-                        "127.0.0.1 . udp . 55");
+                        "127.0.0.1 . udp . 55",
+                        "127.0.0.1 . udp . 56");
+    }
+
+    @Test
+    void anIpv4ProgramAlsoKeepsTheIpv6AddressOfLocalhost() throws Exception {
+        write(
+                "tcp",
+                line("0100007F:0050", "0A"),
+                line("00000000:0051", "0A"),
+                line("070200C0:0052", "0A"));
+        assertThat(
+                        new HostListeningPorts(
+                                        IpFamily.IPV6, sockets, () -> Set.of("::1", "fd00::7"))
+                                .read())
+                .containsExactlyInAnyOrder("::1 . tcp . 80", "::1 . tcp . 81");
+    }
+
+    @Test
+    void noticesASocketThatOpensOrCloses() throws Exception {
+        var ports = ports();
+        write("tcp", line("0100007F:1538", "0A"));
+        assertThat(ports.hasChanged()).isTrue();
+        ports.read();
+        write("tcp", line("0100007F:1538", "0A"), line("0100007F:1539", "01"));
+        assertThat(ports.hasChanged()).isFalse();
+        write("tcp");
+        assertThat(ports.hasChanged()).isTrue();
     }
 
     @Test

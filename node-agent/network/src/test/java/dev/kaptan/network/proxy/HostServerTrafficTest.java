@@ -91,7 +91,7 @@ class HostServerTrafficTest {
     private void route(int ingressPort) throws Exception {
         var reader = new ServicePortReader(settings, () -> "");
         var ingress = service("ingress", INGRESS, 80);
-        var server = new HostProxyEndpoint(Map.of(80, ingressPort), List.of());
+        var server = new HostProxyEndpoint(Map.of(80, ingressPort));
         reader.setHostProxy(ObjectKey.of(ingress), server);
         rules.replace("server", server.claims(settings.bridgeAddress()));
         for (var service : List.of(ingress, service("dns", DNS, 53))) {
@@ -100,41 +100,6 @@ class HostServerTrafficTest {
                     ServiceRulePlanner.of(reader.of(service, List.of(), _ -> {})));
         }
         write();
-    }
-
-    @Test
-    void anIngressLeavesLocalhostToAPodWithThatHostPort() {
-        var reader = new ServicePortReader(settings, () -> "");
-        var ingress = service("ingress", INGRESS, 80);
-        var key = ObjectKey.of(ingress);
-        reader.setHostProxy(
-                key,
-                new HostProxyEndpoint(Map.of(80, 8001), List.of("127.0.0.1"))
-                        .in(settings.family()));
-
-        assertThat(
-                        reader.setHostPorts(
-                                "uid",
-                                List.of(
-                                        new PodHostPort(
-                                                "tcp",
-                                                null,
-                                                80,
-                                                family.of("10.211.0.2"),
-                                                80,
-                                                null))))
-                .containsExactly(key);
-        assertThat(reader.of(ingress, List.of(), _ -> {}).getFirst().externalAddresses()).isEmpty();
-        assertThat(reader.yieldedPorts(key)).containsExactly(family.of("127.0.0.1:80"));
-
-        reader.setHostPorts(
-                "uid",
-                List.of(
-                        new PodHostPort(
-                                "tcp", "127.0.0.2", 80, family.of("10.211.0.2"), 80, null)));
-        assertThat(reader.of(ingress, List.of(), _ -> {}).getFirst().externalAddresses())
-                .containsExactly(family.of("127.0.0.1"));
-        assertThat(reader.yieldedPorts(key)).isEmpty();
     }
 
     @Test

@@ -281,7 +281,7 @@ class PolicyTrafficTest {
                     [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {app.kubernetes.io/name: kaptan-ingress}}}], ports: [{port: 80}]}] | proxy
                     """)
     void anEgressPolicyAppliesToTheHost(String rules, String open) throws Exception {
-        serveProxy(List.of());
+        serveProxy(Set.of());
         allowEgress(rules);
 
         var checks = new ArrayList<Callable<String>>();
@@ -315,28 +315,27 @@ class PolicyTrafficTest {
     }
 
     /** Makes the host's server on port 8000 the proxy of a Service with port 80. */
-    private void serveProxy(List<String> addresses) {
+    private void serveProxy(Set<String> listening) throws Exception {
         var service = family.of(new ServiceScenario(1, "externalTrafficPolicy Local").service());
-        var proxy =
-                new HostProxyEndpoint(Map.of(80, 8000), addresses)
-                        .advertisedAt(family.of(TestNetwork.NODE))
-                        .in(settings.family());
+        var proxy = new HostProxyEndpoint(Map.of(80, 8000));
         var reader = new ServicePortReader(settings, () -> "");
         reader.setHostProxy(ObjectKey.of(service), proxy);
+        reader.hostPorts().advertise(family.of(TestNetwork.NODE));
+        testNetwork.node.call(() -> reader.allocateHostPorts(_ -> service, listening));
         reconciler.replace("proxy", proxy.claims(settings.bridgeAddress()));
         reconciler.replace(
                 "default/s1", ServiceRulePlanner.of(reader.of(service, List.of(), _ -> {})));
     }
 
     @Test
-    void otherHostsReachAProxyAtTheAdvertisedAddressIfItHasLocalhost() throws Exception {
+    void otherHostsReachAProxyAtTheAdvertisedAddressIfItIsFree() throws Exception {
         var outside = new EchoClient(testNetwork.outside, OUTSIDE);
-        serveProxy(List.of("127.0.0.1"));
+        serveProxy(Set.of());
         write();
         assertThat(outside.request("tcp", TestNetwork.NODE, 80))
                 .startsWith("proxy")
                 .contains(OUTSIDE);
-        serveProxy(List.of());
+        serveProxy(Set.of(family.of(TestNetwork.NODE) + " . tcp . 80"));
         write();
         assertThat(outside.request("tcp", TestNetwork.NODE, 80)).isEqualTo(EchoClient.REJECTED);
     }

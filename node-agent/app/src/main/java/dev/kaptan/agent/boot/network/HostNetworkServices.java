@@ -253,7 +253,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             Informer<Node> node)
             throws IOException {
         var probe = NftTableProbe.open(settings.family(), settings.table());
-        probe.alsoRun(() -> proxy.checkRoutes(podCidrs(node)));
+        probe.alsoRun(() -> proxy.checkHost(podCidrs(node)));
         probe.start(
                 proxy::hasWritten,
                 () -> {
