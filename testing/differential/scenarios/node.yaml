@@ -5,12 +5,15 @@ scenarios:
   - create pod a: &here {spec: {nodeName: $ns}}
   - down node $ns
   - merge node $ns wait=25s: {spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}
-  is tainted while it is not ready:
+  is tainted while it is not ready, and marks all Pods that a taint evicts:
   - create node $ns
   - create pod a: *here
   - ready pod a
   - down node $ns
   - up node $ns
+  - create pod terminating: *here
+  - delete pod terminating
+  - merge node $ns: &tainted {spec: {taints: [{key: special, effect: NoExecute}]}}
   is tainted by its conditions:
   - create node $ns
   - condition node $ns: {conditions: [{type: MemoryPressure, status: "True"}, {type: DiskPressure, status: "True"}]}
@@ -23,7 +26,7 @@ scenarios:
   - create node $ns
   - create pod a: *here
   - create pod b: {spec: {nodeName: $ns, tolerations: [{key: special, operator: Exists}]}}
-  - merge node $ns: &tainted {spec: {taints: [{key: special, effect: NoExecute}]}}
+  - merge node $ns: *tainted
   evicts a Pod when its toleration ends:
   - create node $ns: *tainted
   - create pod a wait=3s: {spec: {nodeName: $ns, tolerations: [{key: special, operator: Exists, effect: NoExecute, tolerationSeconds: 2}]}}

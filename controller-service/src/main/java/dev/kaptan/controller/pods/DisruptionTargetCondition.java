@@ -56,6 +56,10 @@ public final class DisruptionTargetCondition {
         if (pod.getStatus() != null) {
             conditions.addAll(pod.getStatus().getConditions());
         }
+        conditions.stream()
+                .filter(each -> each.getType().equals(TYPE))
+                .filter(each -> condition.getStatus().equals(each.getStatus()))
+                .forEach(each -> condition.setLastTransitionTime(each.getLastTransitionTime()));
         conditions.removeIf(each -> each.getType().equals(condition.getType()));
         conditions.add(condition);
         return new PodBuilder(pod).editOrNewStatus().withConditions(conditions).endStatus().build();

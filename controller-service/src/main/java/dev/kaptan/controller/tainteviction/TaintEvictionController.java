@@ -5,7 +5,6 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.ObjectReferences;
-import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
@@ -26,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Evicts Pods from Nodes that have NoExecute taints. */
+/** Evicts Pods from Nodes that have NoExecute taints, also those that are terminating. */
 public final class TaintEvictionController implements ControlLoop {
     private static final int WORKERS = 8;
 
@@ -65,9 +64,6 @@ public final class TaintEvictionController implements ControlLoop {
         var node = pod == null ? null : nodes.store().get(null, nodeName(pod));
         if (pod == null || node == null || noExecute(node).isEmpty()) {
             cancel(key);
-            return ReconcileResult.done();
-        }
-        if (OwnerReferences.isTerminating(pod)) {
             return ReconcileResult.done();
         }
         var now = context.controllers().monotonicClock().instant();
