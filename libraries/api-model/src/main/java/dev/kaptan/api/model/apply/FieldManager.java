@@ -308,8 +308,7 @@ public final class FieldManager {
         FieldSet gone =
                 whole.fields()
                         .difference(left.fields())
-                        .intersection(whole.declared(last.fields()))
-                        .difference(retained.getOrDefault(last.apiVersion(), FieldSet.EMPTY));
+                        .intersection(whole.declared(last.fields()));
         return versioned(whole.without(gone).object(), writer.apiVersion()).object();
     }
 

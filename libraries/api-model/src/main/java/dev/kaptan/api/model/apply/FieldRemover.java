@@ -15,8 +15,8 @@ final class FieldRemover {
     private FieldRemover() {}
 
     /**
-     * Returns the object without the given paths. Maps and lists that become empty are also
-     * removed.
+     * Returns the object without the given paths. As upstream, a map or list that becomes empty is
+     * null, which a built-in kind drops and the schema of a custom resource may reject.
      */
     static ObjectNode remove(ObjectNode object, FieldSet paths, @Nullable Schema schema) {
         return removeFromValue(object, paths, schema) instanceof ObjectNode left
@@ -47,9 +47,7 @@ final class FieldRemover {
                                         entry.getValue(),
                                         below,
                                         OwnershipGranularity.field(schema, entry.getKey()));
-                if (child != null) {
-                    left.set(entry.getKey(), child);
-                }
+                left.set(entry.getKey(), child == null ? left.nullNode() : child);
             }
         }
         return left.isEmpty() ? null : left;

@@ -36,6 +36,12 @@ final class StructuredMerge {
         if (ownershipGranularity == OwnershipGranularity.LEAF || isEmpty(live) && isEmpty(config)) {
             return config == null ? live : config;
         }
+        if (ownershipGranularity == OwnershipGranularity.MAP
+                && config != null
+                && !config.isNull()
+                && !config.isObject()) {
+            return config; // A field without a schema ceases to be a map.
+        }
         return ownershipGranularity == OwnershipGranularity.MAP || schema == null
                 ? mergeFields(live, config, schema)
                 : new KeyedListMerger(schema, live, config).merged();
