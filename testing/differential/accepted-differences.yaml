@@ -42,10 +42,10 @@
   cases: '^generated (ConfigMap/immutable update /binaryData=\{\}|StorageClass/\w+ (update|table) /parameters=\{\}|NetworkPolicy/\w+ update .*(/matchLabels=\{\}|=\[\])|\w+WebhookConfiguration/\w+ update .*(/caBundle=""|=\[\])|Node/\w+ status /status/allocatable=\{\})$'
   values: '^code: upstream 422 \[causes\.(binaryData|parameters)\], Kaptan 200|^object\.metadata\.(generation: upstream 2, Kaptan 1|managedFields.*f:allocatable)'
 - area: API requests
-  difference: "`managedFields` lacks two entries for values that the request does not store: the annotation that repeats `currentCPUUtilizationPercentage` of an `autoscaling/v1` HorizontalPodAutoscaler, and the `internalTrafficPolicy` of an ExternalName Service."
+  difference: "`managedFields` lacks the annotation that repeats `currentCPUUtilizationPercentage` of an `autoscaling/v1` HorizontalPodAutoscaler, which the request does not store."
   reason: A Go artifact. Upstream records owners on a copy that has been through its internal types, which Kaptan does not have.
-  cases: '^generated (HorizontalPodAutoscaler/v1 .*currentCPU|Service/(external-name|.* update .*ExternalName))'
-  values: '^object\.metadata\.managedFields.*\.f:(metadata\.f:annotations|spec\.f:internalTrafficPolicy).*, Kaptan <absent>$'
+  cases: '^generated HorizontalPodAutoscaler/v1 .*currentCPU'
+  values: '^object\.metadata\.managedFields.*\.f:metadata\.f:annotations.*, Kaptan <absent>$'
 - area: API requests
   difference: The DRA field `shareID` is dropped before a status is validated while its feature is disabled.
   reason: Version skew. Kubernetes 1.34 drops it afterwards, and loses the status of the device (KEP-5075).
@@ -94,15 +94,10 @@
 - area: API requests
   difference: An update that changes nothing never changes the `resourceVersion`.
   reason: A Go artifact. Upstream compares the encoded bytes, which differ if it adds defaults when it reads the object or drops a field when it writes it.
-  cases: ^generated (Job|PriorityLevelConfiguration|Service/external-name|StatefulSet)
+  cases: ^generated (Job|PriorityLevelConfiguration|StatefulSet)
   values: '^kept\.resourceVersion: upstream \[-1\], Kaptan \[0\]'
 - area: API requests
   difference: A merge patch that repeats the `items` of a downward API volume without their defaults does not take over their ownership.
   reason: A Go artifact. Upstream compares the list before its conversion to internal types has restored every default. The stored value is the same.
   cases: ^generated Pod/projections
   values: 'managedFields.*\.f:downwardAPI\.f:items: '
-- area: API requests
-  difference: If an apply removes the last entry of a list or map, another manager that owned only the list or map itself loses it in `managedFields`.
-  reason: An artifact of upstream's merge library, which keeps the entry for a field that no longer exists. The stored value is the same.
-  cases: ^generated
-  values: '^object\.metadata\.managedFields\S* ?\w*\]\.fieldsV1\.(f:metadata\.f:finalizers|f:scheduling): upstream <absent>, Kaptan <removed>$'

@@ -131,7 +131,7 @@ class GatewayHttpTest {
 
     @Test
     void returnsAStatusForAnUnknownPath() throws Exception {
-        var response = gateway.get(admin, "/nowhere");
+        var response = gateway.get(admin, "/api/v1/nowhere");
         assertThat(response.statusCode()).isEqualTo(404);
         assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
         var status = Json.parse(response.body());
@@ -141,7 +141,7 @@ class GatewayHttpTest {
 
     @Test
     void writesTheStatusAsYamlIfRequested() throws Exception {
-        var response = gateway.get(admin, "/nowhere", "Accept", "application/yaml");
+        var response = gateway.get(admin, "/api/v1/nowhere", "Accept", "application/yaml");
         assertThat(response.headers().firstValue("Content-Type")).hasValue("application/yaml");
         assertThat(response.body()).contains("kind: Status").contains("code: 404");
     }

@@ -34,6 +34,7 @@ final class RestMetricsClient implements MetricsClient {
     private static final List<String> CUSTOM =
             List.of("/apis/custom.metrics.k8s.io/v1beta2", "/apis/custom.metrics.k8s.io/v1beta1");
     private static final String EXTERNAL = "/apis/external.metrics.k8s.io/v1beta1";
+    private static final String NOT_SERVED = "the server could not find the requested resource";
     private static final Pattern RESOURCE_PATH =
             Pattern.compile("/apis/([^/]+)/[^/]+/namespaces/[^/]+/([^/?]+)");
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -223,9 +224,12 @@ final class RestMetricsClient implements MetricsClient {
 
     /** Names the resource if its API is not served, as client-go does. */
     private static String describe(RuntimeException rejected, String path) {
-        var message = FailureMessage.of(rejected);
+        var message =
+                FailureMessage.of(rejected).startsWith("404 page not found")
+                        ? NOT_SERVED
+                        : FailureMessage.of(rejected);
         var resource = RESOURCE_PATH.matcher(path);
-        return message.endsWith("could not find the requested resource") && resource.lookingAt()
+        return message.equals(NOT_SERVED) && resource.lookingAt()
                 ? "%s (get %s.%s)".formatted(message, resource.group(2), resource.group(1))
                 : message;
     }

@@ -393,6 +393,11 @@ final class ApiServerEngine implements ApiServer {
                     : serveNonResource(request);
         } catch (StoreException e) {
             throw storeFailure(request, e);
+        } catch (ApiException e) {
+            throw e.isUnknownPath()
+                    ? ResourceRoutes.unknownPath(
+                            request.info(), disabledKinds.removeFrom(resources.kinds()))
+                    : e;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -34,7 +35,9 @@ final class ResourceRoutes {
     static void require(Kind kind, ApiRequest request) {
         RequestInfo info = request.info();
         if (!exists(kind, info)) {
-            throw ApiException.unknownPath();
+            throw !kind.isTyped() && info.insideNamespace() == kind.namespaced()
+                    ? ApiException.notFound(kind.group(), kind.plural(), info.name())
+                    : ApiException.unknownPath();
         }
         if (info.subresource().equals("proxy") && request.method().equals("OPTIONS")) {
             return; // OPTIONS has no verb of its own; the proxied server handles it
@@ -43,6 +46,18 @@ final class ResourceRoutes {
         if (!verbs(kind, info).contains(info.verb()) || (info.verb().equals("watch") && !reads)) {
             throw ApiException.methodNotAllowed();
         }
+    }
+
+    /** Returns the error for a path that is not served. Only the built-in APIs send a Status. */
+    static ApiException unknownPath(RequestInfo info, Kinds builtIn) {
+        String[] parts = info.path().split("/", -1);
+        boolean hasHandler =
+                switch (parts.length > 1 ? parts[1] : "") {
+                    case "api", "version" -> true;
+                    case "apis" -> parts.length > 2 && !builtIn.versions(parts[2]).isEmpty();
+                    default -> false;
+                };
+        return hasHandler ? ApiException.unknownPath() : ApiException.noHandler();
     }
 
     private static boolean exists(Kind kind, RequestInfo info) {

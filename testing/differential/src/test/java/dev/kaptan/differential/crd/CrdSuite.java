@@ -31,7 +31,9 @@ interface CrdSuite {
                 new RatchetingSuite(),
                 new CrdValidationSuite(),
                 new RuleSuite(),
-                new PatchSuite());
+                new PatchSuite(),
+                new ApplySuite(),
+                new ResponseSuite());
     }
 
     /** Prepares a server and returns the results of the cases, in their order. */

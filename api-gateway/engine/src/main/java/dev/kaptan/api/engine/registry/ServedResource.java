@@ -237,18 +237,27 @@ public final class ServedResource {
      * @param expected 0 if the object must not exist
      */
     public ConditionalWriteResult write(String key, ObjectNode object, long expected) {
-        ObjectNode stored = conversion == null ? object : conversion.toStored(object);
+        ObjectNode stored = toStored(object);
         byte[] json = StoredJsonCodec.clientObjectToStore(stored);
-        ObjectNode read =
-                conversion != null && conversion.isLossy() ? conversion.fromStored(stored) : object;
+        ObjectNode read = readBack(stored, object);
         return toResult(storedResource.put(key, json, expected), read);
     }
 
     /** Returns an object as it would be read after a write, for a dry run. */
     public ObjectNode roundTrip(ObjectNode object) {
-        return conversion != null && conversion.isLossy()
-                ? conversion.fromStored(conversion.toStored(object))
-                : object;
+        return readBack(toStored(object), object);
+    }
+
+    private ObjectNode toStored(ObjectNode object) {
+        return conversion == null ? object : conversion.toStored(object);
+    }
+
+    /** A read adds the defaults of the storage version, such as those of a dropped status. */
+    private ObjectNode readBack(ObjectNode stored, ObjectNode written) {
+        boolean coerced = kind.strategy().coerceStored(stored);
+        return conversion != null && (coerced || conversion.isLossy())
+                ? conversion.fromStored(stored)
+                : written;
     }
 
     /**

@@ -184,6 +184,11 @@ public interface KindStrategy {
         return null;
     }
 
+    /** Returns what makes responses differ from the stored objects, or null. */
+    default @Nullable ReadDecorator readDecorator() {
+        return null;
+    }
+
     /**
      * Adapts an object read from storage to the current schema. Modifies {@code stored}.
      *

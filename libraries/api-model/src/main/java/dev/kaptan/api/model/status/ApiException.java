@@ -21,19 +21,29 @@ public final class ApiException extends RuntimeException {
 
     private final transient Status status;
     private final transient List<String> warnings;
+    private final boolean plainText;
+
+    private static final Status UNKNOWN_PATH =
+            Status.failure(
+                    404,
+                    "NotFound",
+                    "the server could not find the requested resource",
+                    Details.of("", "", "", List.of()));
 
     private ApiException(Status status) {
-        this(status, null, List.of());
+        this(status, null, List.of(), false);
     }
 
-    private ApiException(Status status, @Nullable Throwable cause, List<String> warnings) {
+    private ApiException(
+            Status status, @Nullable Throwable cause, List<String> warnings, boolean plainText) {
         super(status.message(), cause, false, cause != null);
         this.status = status;
         this.warnings = warnings;
+        this.plainText = plainText;
     }
 
     private ApiException(Status status, Throwable cause) {
-        this(status, cause, List.of());
+        this(status, cause, List.of(), false);
     }
 
     /** Wraps a Status that another component returned. */
@@ -57,7 +67,8 @@ public final class ApiException extends RuntimeException {
                 : new ApiException(
                         status,
                         getCause(),
-                        Stream.concat(earlier.stream(), warnings.stream()).distinct().toList());
+                        Stream.concat(earlier.stream(), warnings.stream()).distinct().toList(),
+                        plainText);
     }
 
     public int code() {
@@ -92,11 +103,21 @@ public final class ApiException extends RuntimeException {
 
     /** Creates the 404 error for a path that the server does not serve. */
     public static ApiException unknownPath() {
-        return failure(
-                404,
-                "NotFound",
-                "the server could not find the requested resource",
-                Details.of("", "", "", List.of()));
+        return of(UNKNOWN_PATH);
+    }
+
+    public boolean isUnknownPath() {
+        return status.equals(UNKNOWN_PATH);
+    }
+
+    /** Creates the 404 error for a path outside the built-in APIs. It is sent as plain text. */
+    public static ApiException noHandler() {
+        return new ApiException(UNKNOWN_PATH, null, List.of(), true);
+    }
+
+    /** Returns whether the response has upstream's {@code 404 page not found} for a body. */
+    public boolean isPlainText() {
+        return plainText;
     }
 
     public static ApiException alreadyExists(String group, String resource, String name) {

@@ -164,11 +164,16 @@ public final class NonResourceHandler {
      * @throws ApiException NotFound if the path does not exist
      */
     public ApiResponse serve(ApiRequest request) {
-        List<String> parts =
-                Arrays.stream(request.info().path().split("/")).filter(p -> !p.isEmpty()).toList();
+        ApiResponse response = get(request); // A missing path precedes a wrong method.
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             throw ApiException.methodNotAllowed();
         }
+        return response;
+    }
+
+    private ApiResponse get(ApiRequest request) {
+        List<String> parts =
+                Arrays.stream(request.info().path().split("/")).filter(p -> !p.isEmpty()).toList();
         return switch (parts.isEmpty() ? "" : parts.getFirst()) {
             case "" -> json(paths(currentDocuments()));
             case "version" -> only(parts, 1, json(ServerVersion.toJson(kinds.get().release())));

@@ -19,8 +19,14 @@ import java.util.stream.Stream;
  * The negotiated response format.
  *
  * @param include how much of each object a table row contains
+ * @param subresource whether the response is that of a subresource
  */
-public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include) {
+public record OutputFormat(
+        Syntax syntax, View view, IncludeObjectPolicy include, boolean subresource) {
+
+    OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include) {
+        this(syntax, view, include, false);
+    }
 
     /** The serialization format. */
     public enum Syntax {
@@ -114,11 +120,13 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
 
     private static OutputFormat negotiate(ApiRequest request, Predicate<OutputFormat> offered) {
         IncludeObjectPolicy include = include(request.query().first("includeObject"));
+        boolean subresource = !request.info().subresource().isEmpty();
         if (request.accept().equals("*/*") || request.accept().equals(Syntax.JSON.mediaType())) {
-            return new OutputFormat(Syntax.JSON, View.OBJECT, include);
+            return new OutputFormat(Syntax.JSON, View.OBJECT, include, subresource);
         }
         return accepted(request.accept(), include)
                 .filter(offered)
+                .map(each -> new OutputFormat(each.syntax(), each.view(), include, subresource))
                 .findFirst()
                 .orElseThrow(() -> ApiException.notAcceptable(OFFERED));
     }

@@ -62,7 +62,7 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
 
     @Override
     public byte[] frame(WatchEventType type, CachedObject object) {
-        CachedObject served = resource.served(object);
+        CachedObject served = ResponseEncoder.decorated(resource.kind(), resource.served(object));
         if (protobuf != null) {
             return ProtobufEncoder.encodeWatchEvent(
                     type.name(), protobuf.encodeObject(served.json().bytes()));

@@ -5,9 +5,11 @@ import dev.kaptan.api.engine.endpoints.output.OutputFormat.View;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.ReadDecorator;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -29,6 +31,10 @@ public final class ResponseEncoder {
 
     /** Encodes an object from its JSON, which is sent unchanged if the format allows. */
     public Document object(Kind kind, byte[] json, OutputFormat format) {
+        ReadDecorator decorator = kind.strategy().readDecorator();
+        if (decorator != null && decorator.mayChange(json)) {
+            return object(200, kind, Json.parseObject(json), format, List.of());
+        }
         if (format.view() == View.OBJECT && format.syntax() == Syntax.JSON) {
             return document(200, Syntax.JSON, Content.of(json), List.of());
         }
@@ -39,7 +45,9 @@ public final class ResponseEncoder {
     }
 
     public Document object(
-            int code, Kind kind, ObjectNode object, OutputFormat format, List<String> warnings) {
+            int code, Kind kind, ObjectNode stored, OutputFormat format, List<String> warnings) {
+        ReadDecorator decorator = format.subresource() ? null : kind.strategy().readDecorator();
+        ObjectNode object = decorator == null ? stored : decorator.apply(stored);
         return format.syntax() == Syntax.PROTOBUF
                 ? protobuf(code, kind, Json.bytes(object), format, warnings)
                 : tree(code, viewed(kind, object, format), format, warnings);
@@ -89,7 +97,11 @@ public final class ResponseEncoder {
      * @param metadata the ListMeta: resourceVersion, continue, remainingItemCount
      */
     public Document list(
-            Kind kind, List<CachedObject> objects, ObjectNode metadata, OutputFormat format) {
+            Kind kind, List<CachedObject> stored, ObjectNode metadata, OutputFormat format) {
+        List<CachedObject> objects =
+                kind.strategy().readDecorator() == null
+                        ? stored
+                        : stored.stream().map(each -> decorated(kind, each)).toList();
         if (format.view() == View.OBJECT && format.syntax() == Syntax.JSON) {
             return document(
                     200, Syntax.JSON, CachedJsonListContent.of(kind, metadata, objects), List.of());
@@ -108,6 +120,13 @@ public final class ResponseEncoder {
         var content =
                 new TranscodedListContent(shell, objects, item(kind, format), format.syntax());
         return document(200, format.syntax(), content, List.of());
+    }
+
+    static CachedObject decorated(Kind kind, CachedObject object) {
+        ReadDecorator decorator = kind.strategy().readDecorator();
+        return decorator == null || !decorator.mayChange(object.stored())
+                ? object
+                : object.withBytes(StoredJsonCodec.toStore(decorator.apply(object.tree())));
     }
 
     /** Encodes a list of computed objects that are not stored. */

@@ -3,6 +3,7 @@ package dev.kaptan.api.model.builtin.service;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
+import dev.kaptan.api.model.kind.ReadDecorator;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
@@ -14,7 +15,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
-import java.util.Set;
 
 /**
  * The strategy for Services, based on upstream's registry/core/service. It does not allocate IPs or
@@ -66,17 +66,25 @@ public final class ServiceStrategy implements KindStrategy {
         if (outside && !spec.has("externalTrafficPolicy")) {
             spec.put("externalTrafficPolicy", "Cluster");
         }
-        if (type.equals("ExternalName")) {
-            // An unknown policy stays, so that validation rejects it.
-            if (Set.of("Cluster", "Local").contains(Json.text(spec, "internalTrafficPolicy"))) {
-                spec.remove("internalTrafficPolicy");
-            }
-        } else if (!spec.has("internalTrafficPolicy")) {
+        if (!type.equals("ExternalName") && !spec.has("internalTrafficPolicy")) {
             spec.put("internalTrafficPolicy", "Cluster");
         }
         if (balanced && !spec.has("allocateLoadBalancerNodePorts")) {
             spec.put("allocateLoadBalancerNodePorts", true);
         }
+    }
+
+    /** An ExternalName Service hides its internal traffic policy until its type changes again. */
+    @Override
+    public ReadDecorator readDecorator() {
+        return new ReadDecorator(
+                "ExternalName",
+                service -> {
+                    if (service.get("spec") instanceof ObjectNode spec
+                            && Json.text(spec, "type").equals("ExternalName")) {
+                        spec.remove("internalTrafficPolicy");
+                    }
+                });
     }
 
     @Override
