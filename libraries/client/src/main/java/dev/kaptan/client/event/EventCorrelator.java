@@ -16,9 +16,9 @@ import java.util.Set;
 
 /**
  * Classifies an event as new, repeated or rate-limited, following client-go's {@code tools/record}.
- * A source may emit a burst of 25 events per object, then one every five minutes. Once ten events
- * differ only in their message, they are aggregated into one Event. Aggregation ends after ten
- * minutes without such an event.
+ * A source may emit a burst of 25 events per object and type, then one every five minutes. Once ten
+ * events differ only in their message, they are aggregated into one Event. Aggregation ends after
+ * ten minutes without such an event.
  */
 final class EventCorrelator {
     private static final int BURST = 25;
@@ -56,16 +56,16 @@ final class EventCorrelator {
      */
     record RecordedSeries(Object key, @Nullable String name, int count, Instant since) {}
 
-    private record SourceAndObject(String source, ObjectReference object) {}
+    private record RateLimitKey(String source, ObjectReference object, EventType type) {}
 
-    private record AggregationKey(SourceAndObject subject, EventType type, String reason) {}
+    private record AggregationKey(RateLimitKey subject, String reason) {}
 
     private record TokenBucket(double tokens, Instant at) {}
 
     private record SimilarMessages(Set<String> messages, Instant last) {}
 
     CorrelationResult correlate(EventContent event, Instant now) {
-        var aggregationKey = new AggregationKey(subject(event), event.type(), event.reason());
+        var aggregationKey = new AggregationKey(subject(event), event.reason());
         boolean combined = shouldAggregate(aggregationKey, event.message(), now);
         var observed = observe(combined ? aggregationKey : event, now);
         if (!admit(aggregationKey.subject, now)) {
@@ -93,14 +93,14 @@ final class EventCorrelator {
 
     /**
      * Returns the rate limit key. It omits the fieldPath, so that a Pod's containers share one
-     * limit.
+     * limit. Repeated warnings do not suppress normal events.
      */
-    private static SourceAndObject subject(EventContent event) {
+    private static RateLimitKey subject(EventContent event) {
         var whole = new ObjectReferenceBuilder(event.regarding()).withFieldPath(null).build();
-        return new SourceAndObject(event.source(), whole);
+        return new RateLimitKey(event.source(), whole, event.type());
     }
 
-    private boolean admit(SourceAndObject subject, Instant now) {
+    private boolean admit(RateLimitKey subject, Instant now) {
         var bucket = refilled(buckets.get(subject), now);
         boolean admitted = bucket.tokens >= 1;
         buckets.put(subject, admitted ? new TokenBucket(bucket.tokens - 1, now) : bucket);

@@ -207,6 +207,23 @@ class EventRecorderTest {
     }
 
     @Test
+    void repeatedWarningsDoNotRateLimitNormalEvents() {
+        var correlator = new EventCorrelator();
+        var regarding = ObjectReferences.to(pod);
+        var warning =
+                new EventContent("tester", regarding, EventType.WARNING, "Unhealthy", "failed");
+        for (int i = 0; i < 25; i++) {
+            correlator.correlate(warning, Instant.EPOCH);
+        }
+        var normal = new EventContent("tester", regarding, EventType.NORMAL, "Killing", "stopping");
+
+        assertThat(correlator.correlate(warning, Instant.EPOCH))
+                .isInstanceOf(EventCorrelator.CorrelationResult.RateLimited.class);
+        assertThat(correlator.correlate(normal, Instant.EPOCH))
+                .isInstanceOf(EventCorrelator.CorrelationResult.NewEvent.class);
+    }
+
+    @Test
     void rateLimitedEventsAreStillCounted() {
         var correlator = new EventCorrelator();
         var event =
