@@ -126,3 +126,13 @@
   reason: An artifact of the kubelet, which removes those containers with their logs, from which it recovers the count.
   cases: '^node generated: .*type=(init|sidecar).* other=sidecar.* step=sandbox'
   values: '^c\.(history|lastState): |^c\.state: upstream (.*) #0(.*), Kaptan \2 #1\3$'
+- area: Nodes
+  difference: In a Pod that never restarts, an init container that its own restart policy has restarted is shown as running. The kubelet 1.34 keeps its first exit in the status.
+  reason: Version skew. That kubelet refuses the change of the status as illegal, which 1.35 no longer does (KEP-5307, alpha in 1.34).
+  cases: '^node generated: policy=Never type=init ownPolicy=(rule|OnFailure)'
+  values: '^c\.state: upstream terminated Error 1 #\d, Kaptan running|^c\.lastState: upstream <absent>'
+- area: Nodes
+  difference: 'On Docker, a Pod with `supplementalGroupsPolicy: Strict` is rejected.'
+  reason: A limit of the engine, which always adds the user's groups from the image. The kubelet rejects the Pod on such an engine too.
+  cases: '^node files: supplementalGroupsPolicy Strict.* on docker, step'
+  values: .

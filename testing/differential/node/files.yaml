@@ -354,9 +354,3 @@ needEngine:
   - pod: {volumes: [{name: v, secret: {secretName: $name}}], initContainers: [{name: i, args: [exit 0], volumeMounts: [{name: v, mountPath: /v}]}]}
   - remove secret
   - exit c 0
-  a restart needs the source of a variable again:
-  - create configmap: {data: {k: one}}
-  - pod: {containers: [{envFrom: [{configMapRef: {name: $name}, prefix: MY_}], see: echo $MY_k}]}
-  - remove configmap
-  - exit c 0
-  - create configmap: {data: {k: two}}

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.image;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** An image reference as written in a Pod spec. */
@@ -25,10 +26,15 @@ public record ImageName(String text) {
      */
     public void requireValid() {
         if (!isValid()) {
+            var repository = path().substring(1);
+            var cause =
+                    repository.equals(repository.toLowerCase(Locale.ROOT))
+                            ? ""
+                            : ": repository name (%s) must be lowercase".formatted(repository);
             throw ImagePullException.of(
                     "InvalidImageName",
-                    "Failed to apply default image tag \"%s\": couldn't parse image name: invalid reference format"
-                            .formatted(text));
+                    "Failed to apply default image tag \"%s\": couldn't parse image name \"%1$s\": invalid reference format%2$s"
+                            .formatted(text, cause));
         }
     }
 

@@ -77,11 +77,16 @@ public final class PodActionPlanner {
                                 instanceof ContainerDecision.NoAction));
     }
 
-    /** Returns whether restart policy Never forbids replacing the Pod's lost sandbox. */
+    /**
+     * Returns whether restart policy Never, of the Pod or of a failed init container, forbids
+     * replacing the Pod's lost sandbox.
+     */
     private static boolean forbidsAnotherSandbox(PodSnapshot view, @Nullable Sandbox lost) {
-        return lost != null
-                && "Never".equals(view.pod().getSpec().getRestartPolicy())
-                && !view.observed().containers().isEmpty();
+        if (lost == null || view.observed().containers().isEmpty()) {
+            return false;
+        }
+        return "Never".equals(view.pod().getSpec().getRestartPolicy())
+                || InitContainerPlan.of(view, lost.id()).failed();
     }
 
     private static PodPlan inSandbox(

@@ -44,11 +44,12 @@ final class ContainerStateGenerator {
     }
 
     ContainerState currentState(PodContainer container, @Nullable Container latest) {
+        if (latest != null && staysTerminated(container, latest)) {
+            return terminatedState(latest);
+        }
         var held = input.backedOff(container.name());
         if (held != null) {
-            return latest != null && isUnreportedExit(container, latest)
-                    ? terminatedState(latest)
-                    : backoffState(container, held);
+            return backoffState(container, held);
         }
         if (latest != null && latest.state() instanceof Running(var startedAt)) {
             return new ContainerStateBuilder()
@@ -80,17 +81,24 @@ final class ContainerStateGenerator {
     boolean waitsAfterExit(PodContainer container, List<Container> instances) {
         return !instances.isEmpty()
                 && ObservedPod.exit(instances.getFirst()) != null
-                && ((input.backedOff(container.name()) != null
-                                && !isUnreportedExit(container, instances.getFirst()))
+                && !staysTerminated(container, instances.getFirst())
+                && (input.backedOff(container.name()) != null
                         || input.view().restartsWithAll(instances.getFirst())
                         || waitingUntilStarted(container, instances.getFirst()) != null);
     }
 
-    /** Returns whether an instance's exit is yet to be shown, which comes before its backoff. */
-    private boolean isUnreportedExit(PodContainer container, Container latest) {
-        return latest.state() instanceof Exited
-                && !input.view().failures().containsKey(container.name())
-                && !input.view().restartsWithAll(latest)
+    /**
+     * Returns whether an exit is shown instead of the wait that follows it. As upstream, each exit
+     * is shown before its backoff, and that of a sidecar with the code 0 until the restart.
+     */
+    private boolean staysTerminated(PodContainer container, Container latest) {
+        if (!(latest.state() instanceof Exited exit) || input.view().restartsWithAll(latest)) {
+            return false;
+        }
+        if (container.role() == ContainerRole.SIDECAR && exit.exitCode() == 0) {
+            return true;
+        }
+        return !input.view().failures().containsKey(container.name())
                 && PodAccessors.status(input.view().pod(), container.name())
                         .filter(status ->
                                 id(latest).equals(status.getContainerID())

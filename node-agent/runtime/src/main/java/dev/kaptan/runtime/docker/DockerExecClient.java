@@ -26,7 +26,8 @@ final class DockerExecClient {
 
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
     private static final int CANNOT_EXECUTE = 126;
-    private static final Pattern START_ERROR = Pattern.compile(".*OCI (runtime|permission denied)");
+    private static final Pattern START_ERROR =
+            Pattern.compile(".*(OCI runtime|OCI permission denied|cannot exec in a \\w+ state)");
     private static final Duration MAX_POLL_DELAY = Duration.ofMillis(500);
 
     private final DockerEngineClient engine;

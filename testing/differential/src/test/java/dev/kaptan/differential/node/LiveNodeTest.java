@@ -30,6 +30,11 @@ class LiveNodeTest {
 
     private static final Duration COMMAND = Duration.ofMinutes(10);
 
+    /** The containerd on which the kubelet was recorded. */
+    private static final String ENGINES =
+            System.getenv()
+                    .getOrDefault("KAPTAN_TEST_ENGINES", "/usr/local/lib/kaptan-test/engines");
+
     private final KubeletRecordings kubelet = new KubeletRecordings();
 
     @ParameterizedTest
@@ -108,6 +113,8 @@ class LiveNodeTest {
                 .in(root)
                 .with(
                         Map.of(
+                                "PATH",
+                                String.join(":", ENGINES, System.getenv("PATH"), ENGINES + "/cni"),
                                 "KAPTAN_DIST",
                                 distribution.toString(),
                                 "KAPTAN_AGENT_SYNCFREQUENCY",

@@ -41,11 +41,13 @@ final class PodTimeline {
                     "BackOff",
                     "SuccessfulMountVolume");
 
-    /** What an exec probe or a mount reports if its container or Pod stops at that moment. */
+    /**
+     * What an exec probe or a mount reports if its Pod stops at that moment, or the node is busy.
+     */
     private static final Pattern INTERRUPTED =
             Pattern.compile(
-                    "not registered$|probe failed: ?$|probe errored(?!.*(executable file not"
-                            + " found|permission denied|strconv))");
+                    "not registered$|failed to sync \\w+ cache|probe failed: ?$|probe"
+                        + " errored(?!.*(executable file not found|permission denied|strconv))");
 
     /** The part of a message that comes from the container engine. */
     private static final Pattern ENGINE_MESSAGE =
@@ -202,7 +204,7 @@ final class PodTimeline {
     }
 
     private static String abbreviated(String message) {
-        return message.length() <= 600
+        return message.length() <= 600 || ENGINE_MESSAGE.matcher(message).find()
                 ? message
                 : "%s[%d characters]%s"
                         .formatted(

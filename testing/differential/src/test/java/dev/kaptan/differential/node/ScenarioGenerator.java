@@ -145,6 +145,8 @@ final class ScenarioGenerator {
                         || is("probe", "killed.*|unstarted")
                         || is("hook", "postStart-fails.*|both");
         dropIf(is("step", "sandbox|probe") && restarted, "step");
+        // The kubelet would take the init container for lost, and fail the Pod.
+        dropIf(is("step", "sandbox") && is("type", "init") && is("other", "sidecar"), "ownPolicy");
         dropIf(is("step", "probe") && !is("probe", "ready|unready|alive"), "step");
         dropIf(is("step", "remove|update") && !hasSource(), "step");
     }
