@@ -2,6 +2,7 @@ package dev.kaptan.client.workqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.testing.FakeClock;
 import dev.kaptan.helpers.time.Backoff;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -11,7 +11,7 @@ import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.TestPods;
-import dev.kaptan.client.workqueue.FakeClock;
+import dev.kaptan.client.testing.FakeClock;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.handler.ProbeOrHookResult;
 import dev.kaptan.agent.handler.ProbeOrHookResult.Outcome;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
-import dev.kaptan.client.workqueue.FakeClock;
+import dev.kaptan.client.testing.FakeClock;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,6 @@
-package dev.kaptan.client.workqueue;
+package dev.kaptan.client.testing;
+
+import dev.kaptan.client.workqueue.DelayScheduler;
 
 import java.time.Duration;
 import java.time.Instant;
