@@ -30,6 +30,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -242,7 +243,9 @@ class KaptanClusterTest {
                     .contains("secrets")
                     .doesNotContain("pods", "nodes", "pods/log");
             assertThatThrownBy(() -> createWeb(cluster))
-                    .hasMessageContaining("could not find the requested resource");
+                    .isInstanceOfSatisfying(
+                            KubernetesClientException.class,
+                            failure -> assertThat(failure.getCode()).isEqualTo(404));
             assertThat(client.raw("/openapi/v3")).doesNotContain("apps/v1");
 
             var team =

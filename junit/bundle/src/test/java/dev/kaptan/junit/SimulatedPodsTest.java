@@ -119,7 +119,7 @@ class SimulatedPodsTest {
         setImage("app:2");
         assertThat(app())
                 .extracting("image", "restartCount", "ready")
-                .containsExactly("app:2", 1, true);
+                .containsExactly("docker.io/library/app:2", 1, true);
     }
 
     @ParameterizedTest

@@ -13,11 +13,15 @@ import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.Polling;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceFieldSelector;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.junit.jupiter.api.AfterAll;
@@ -26,10 +30,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -133,6 +139,93 @@ class ChangedConditionsTest {
         var allocatable = AgentUnderTest.node(api).getStatus().getAllocatable().get("memory");
         assertThat(new BigDecimal(VARIABLES.get("LIMIT")))
                 .isEqualByComparingTo(allocatable.getNumericalAmount());
+    }
+
+    /** Creates a Pod whose container and spec have the given further fields, as JSON. */
+    private static Pod create(String name, String container, String spec) {
+        var json =
+                """
+                {"metadata": {"namespace": "default", "name": "%s"}, "spec": {"nodeName": "%s",
+                 "containers": [{"name": "c", "image": "%s", %s}], %s "automountServiceAccountToken": false}}\
+                """;
+        return api.create(
+                Serialization.unmarshal(
+                        json.formatted(name, AgentUnderTest.NODE, IMAGE, container, spec),
+                        Pod.class));
+    }
+
+    @Test
+    void aNewAnnotationIsTriedAtOnceAfterAConfigError() {
+        create(
+                "expanding",
+                """
+                "env": [{"name": "A", "valueFrom": {"fieldRef": {"fieldPath": "metadata.annotations['a']"}}}],
+                "volumeMounts": [{"name": "v", "mountPath": "/v", "subPathExpr": "$(A)"}]\
+                """,
+                "\"volumes\": [{\"name\": \"v\", \"emptyDir\": {}}],");
+        awaitState("expanding", "missing value for A", SOON);
+
+        api.merge(api.pods("expanding"), "{\"metadata\": {\"annotations\": {\"a\": \"/a\"}}}");
+
+        awaitState("expanding", "absolute", BEFORE_THE_BACKOFF_ENDS);
+    }
+
+    @Test
+    void anAnnotationReachesItsFile() {
+        var pod =
+                create(
+                        "annotated",
+                        "\"volumeMounts\": [{\"name\": \"v\", \"mountPath\": \"/v\"}]",
+                        """
+                        "volumes": [{"name": "v", "downwardAPI": {"items": [{"path": "a", "fieldRef": {"fieldPath": "metadata.annotations['a']"}}]}}],\
+                        """);
+        awaitState("annotated", "running", SOON);
+
+        api.merge(api.pods("annotated"), "{\"metadata\": {\"annotations\": {\"a\": \"b\"}}}");
+
+        var file =
+                directory.resolve(
+                        "data/pods/%s/volumes/kubernetes.io~downward-api/v/a"
+                                .formatted(pod.getMetadata().getUid()));
+        Polling.await(SOON).ignoreExceptions().until(() -> Files.readString(file).equals("b"));
+    }
+
+    @Test
+    void aNewConfigMapEndsAConfigError() {
+        create("configured", "\"envFrom\": [{\"configMapRef\": {\"name\": \"late\"}}]", "");
+        awaitState("configured", "CreateContainerConfigError", SOON);
+
+        api.create(
+                new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName("late")
+                        .endMetadata()
+                        .build());
+
+        awaitState("configured", "running", BEFORE_THE_BACKOFF_ENDS);
+    }
+
+    @Test
+    void theRemovalOfAnotherPodEndsADeferredResize() {
+        var cpu = "\"resources\": {\"requests\": {\"cpu\": \"%s\"}}";
+        create("large", cpu.formatted("2"), "");
+        create("growing", cpu.formatted("100m"), "");
+        awaitState("large", "running", SOON);
+        awaitState("growing", "running", SOON);
+        api.pods("growing")
+                .subresource("resize")
+                .patch(
+                        PatchContext.of(PatchType.STRATEGIC_MERGE),
+                        "{\"spec\": {\"containers\": [{\"name\": \"c\", %s}]}}"
+                                .formatted(cpu.formatted("2500m")));
+        Callable<String> status = () -> Serialization.asJson(api.pod("growing").getStatus());
+        Polling.await(SOON).until(status, text -> text.contains("Deferred"));
+
+        api.pods("large").delete();
+
+        Polling.await(BEFORE_THE_BACKOFF_ENDS)
+                .until(status, text -> text.contains("2500m") && !text.contains("Deferred"));
     }
 
     @Test

@@ -97,7 +97,7 @@ class HostExposureTest {
             Polling.await(SOON).until(() -> !api.messages("FailedPreStopHook").isEmpty());
             assertThat(ofHost.accept()).as("a connection to the host").isNull();
             assertThat(api.messages("FailedPreStopHook").getFirst())
-                    .endsWith("the Pod has no IP address");
+                    .isEqualTo("PreStopHook failed");
         }
     }
 }

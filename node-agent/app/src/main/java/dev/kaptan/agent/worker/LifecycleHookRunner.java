@@ -10,11 +10,15 @@ import io.fabric8.kubernetes.api.model.LifecycleHandler;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 
 /** Runs a container's postStart and preStop hooks. */
 public final class LifecycleHookRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(LifecycleHookRunner.class);
+
     /**
      * The time limit for a postStart hook, so that it cannot block the Pod worker forever. Upstream
      * has no such limit.
@@ -56,7 +60,10 @@ public final class LifecycleHookRunner {
         run(pod, "PreStopHook", hook, target, grace.plus(PRE_STOP_OVERRUN));
     }
 
-    /** As upstream, the event of a failure has no details, because they may contain secrets. */
+    /**
+     * As upstream, the event of a failure has no details, because they may contain secrets. The
+     * node's log has them.
+     */
     private ProbeOrHookResult run(
             Pod pod,
             String name,
@@ -67,6 +74,7 @@ public final class LifecycleHookRunner {
         if (result.outcome() == ProbeOrHookResult.Outcome.WARNING) {
             events.warning(pod, null, "LifecycleHTTPFallback", result.message());
         } else if (!result.success()) {
+            LOG.info("{} failed: {}", name, describe(pod, hook, target, result));
             events.warning(pod, target.container().name(), "Failed" + name, name + " failed");
         }
         return result;

@@ -356,14 +356,14 @@ final class PodWorker implements Runnable {
     }
 
     private PodSnapshot takeSnapshot(Pod pod) {
-        if (configChanged.getAndSet(false)) {
-            workerState.forgetConfigErrors();
-        }
 
         var observed = context.runtime().of(uid);
         workerState.setMessages(context.messages().of(observed, workerState.messages()));
         probe(pod, observed);
         var sized = context.resizes().allocate(pod, observed, workerState);
+        if (configChanged.getAndSet(false) || workerState.downwardApiInputsDiffer(sized)) {
+            workerState.forgetConfigErrors();
+        }
         workerState.resetBackoffOfChangedContainers(sized);
         context.steps().revisitFailedPulls(pod, workerState);
         if ("Deferred".equals(workerState.resizing().pendingReason())) {
