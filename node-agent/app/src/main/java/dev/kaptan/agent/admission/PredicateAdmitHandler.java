@@ -4,10 +4,10 @@ import dev.kaptan.agent.admission.PodAdmitResult.Admitted;
 import dev.kaptan.agent.admission.PodAdmitResult.Deferred;
 import dev.kaptan.agent.admission.PodAdmitResult.Rejected;
 import dev.kaptan.agent.admission.PredicateFailure.InsufficientResource;
-import dev.kaptan.agent.node.NodeObjectFactory;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.resize.AllocationManager;
+import dev.kaptan.agent.spec.KubeletRelease;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.resource.ResourceLists;
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
@@ -67,7 +67,7 @@ public final class PredicateAdmitHandler {
 
         /** Returns the minor version of Kubernetes that the cached Node reports, such as 34. */
         default int minor() {
-            return NodeObjectFactory.minorOf(cached());
+            return KubeletRelease.minorOf(cached());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.node;
 
+import dev.kaptan.agent.spec.KubeletRelease;
 import dev.kaptan.agent.spec.QuantityFormatter;
 import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.helpers.KaptanVersion;
@@ -31,15 +32,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
-import java.util.regex.Pattern;
 
 /** Builds this node's Node object. Has no side effects. */
-public final class NodeObjectFactory {
-    /** The latest release whose kubelet the agent implements. */
-    private static final int LATEST_MINOR = 37;
-
-    private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})");
-
+final class NodeObjectFactory {
     /** The release that enabled NodeDeclaredFeatures by default. */
     private static final int FIRST_WITH_DECLARED_FEATURES = 36;
 
@@ -62,13 +57,6 @@ public final class NodeObjectFactory {
     NodeObjectFactory(NodeSettings settings, IntSupplier serverMinor) {
         this.serverMinor = serverMinor;
         this.settings = settings;
-    }
-
-    /** Returns the minor version in a Node's {@code kubeletVersion}; the latest if it has none. */
-    public static int minorOf(@Nullable Node node) {
-        var info = node == null || node.getStatus() == null ? null : node.getStatus().getNodeInfo();
-        var version = MINOR.matcher(info == null ? "" : String.valueOf(info.getKubeletVersion()));
-        return version.lookingAt() ? Integer.parseInt(version.group(1)) : LATEST_MINOR;
     }
 
     Node initialNode(ObservedNode observed, Instant now) {
@@ -189,7 +177,9 @@ public final class NodeObjectFactory {
                         .withBootID(observed.bootId())
                         .withKubeletVersion(
                                 KaptanVersion.CURRENT.gitVersion(
-                                        Math.min(serverMinor.getAsInt(), LATEST_MINOR)))
+                                        Math.min(
+                                                serverMinor.getAsInt(),
+                                                KubeletRelease.LATEST_MINOR)))
                         .withKubeProxyVersion("");
         RuntimeInfo runtime = observed.runtime();
         return runtime == null
