@@ -138,8 +138,13 @@ final class ScenarioGenerator {
                         && (is("program", "ignore") || is("hook", "preStop-(hangs|sleeps)")),
                 "program",
                 "hook");
-        // The kubelet drops the Events of a Pod after the 25th.
+        // A node drops the normal Events of a Pod after the 25th.
         dropIf(is("probe", "killed-thrice"), "other");
+        dropIf(
+                is("probe", "killed-thrice")
+                        && is("type", "sidecar")
+                        && is("step", "resize-restarts"),
+                "step");
         boolean restarted =
                 is("program", "exit.*")
                         || is("probe", "killed.*|unstarted")
