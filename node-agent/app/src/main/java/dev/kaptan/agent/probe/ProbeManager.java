@@ -168,15 +168,10 @@ public final class ProbeManager implements Prober {
                 if (probe != null) {
                     var times = ProbeSchedule.of(probe);
                     workers.put(kind, worker(kind, probe, times));
-                    firstTicks.put(
-                            kind,
-                            times.period()
-                                    .minusMillis(
-                                            Math.floorMod(elapsed, times.period().toMillis())));
+                    long period = times.period().toMillis();
+                    firstTicks.put(kind, kind == ProbeType.READINESS ? untilDelayEnd(times) : Duration.ofMillis(period - Math.floorMod(elapsed, period)));
                 }
             }
-            firstTicks.computeIfPresent(
-                    ProbeType.READINESS, (kind, tick) -> untilFirstReadinessProbe());
             workers.forEach((kind, worker) ->
                     worker.tickAfter(Objects.requireNonNull(firstTicks.get(kind))));
         }
@@ -199,10 +194,7 @@ public final class ProbeManager implements Prober {
                     timers);
         }
 
-        private Duration untilFirstReadinessProbe() {
-            var times =
-                    ProbeSchedule.of(
-                            Objects.requireNonNull(ProbeType.READINESS.of(target.container())));
+        private Duration untilDelayEnd(ProbeSchedule times) {
             var left = Duration.between(clock.instant(), startedAt.plus(times.initialDelay()));
             return left.isNegative() ? Duration.ZERO : left;
         }

@@ -165,12 +165,9 @@ public final class PodAccessors {
      */
     public static List<Volume> usedVolumes(Pod pod) {
         var names = new HashSet<String>();
-        for (var containers :
-                List.of(PodContainer.all(pod), PodContainer.ephemeralContainers(pod))) {
-            for (var container : containers) {
-                container.spec().getVolumeMounts().forEach(mount -> names.add(mount.getName()));
-                container.spec().getVolumeDevices().forEach(device -> names.add(device.getName()));
-            }
+        for (var container : PodContainer.allWithEphemeral(pod)) {
+            container.spec().getVolumeMounts().forEach(mount -> names.add(mount.getName()));
+            container.spec().getVolumeDevices().forEach(device -> names.add(device.getName()));
         }
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> names.contains(volume.getName()))

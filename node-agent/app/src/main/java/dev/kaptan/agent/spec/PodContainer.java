@@ -155,8 +155,13 @@ public record PodContainer(
                 .toList();
     }
 
+    /** Returns the containers of {@link #all}, and then the ephemeral containers. */
+    public static List<PodContainer> allWithEphemeral(Pod pod) {
+        return Stream.concat(all(pod).stream(), ephemeralContainers(pod).stream()).toList();
+    }
+
     public static @Nullable PodContainer named(Pod pod, String name) {
-        return Stream.concat(all(pod).stream(), ephemeralContainers(pod).stream())
+        return allWithEphemeral(pod).stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElse(null);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+
 
 /**
  * Base class for volumes whose files the agent writes from API objects. They are read-only for
@@ -50,12 +50,7 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
      */
     private static void createNestedMountPoints(VolumeSetupContext setup, Path root)
             throws IOException {
-        var pod = setup.pod();
-        var containers =
-                Stream.concat(
-                        PodContainer.all(pod).stream(),
-                        PodContainer.ephemeralContainers(pod).stream());
-        for (var container : containers.toList()) {
+        for (var container : PodContainer.allWithEphemeral(setup.pod())) {
             var mounts = container.spec().getVolumeMounts();
             var all = mounts.stream().map(AtomicWriterVolumePlugin::mountPoint).toList();
             for (var mount : mounts) {

@@ -12,9 +12,7 @@ import java.util.List;
  */
 public record ClusterDnsSettings(List<String> servers, String domain, List<String> nodeAddresses) {
 
-    public ClusterDnsSettings(List<String> servers, String domain) {
-        this(servers, domain, List.of());
-    }
+    
 
     public ClusterDnsSettings {
         servers = List.copyOf(servers);

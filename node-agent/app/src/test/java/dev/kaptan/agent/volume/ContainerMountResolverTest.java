@@ -28,7 +28,7 @@ class ContainerMountResolverTest extends VolumeManagerFixture {
 
     private List<Mount> mounts(Pod pod) {
         prepare(pod);
-        var dns = new ClusterDnsSettings(List.of(), "cluster.local");
+        var dns = new ClusterDnsSettings(List.of(), "cluster.local", List.of());
         var files = new KubeletManagedFileWriter(directories, Path.of("/etc"), () -> dns);
         var recursion =
                 new RecursiveReadOnlyResolver(

@@ -13,7 +13,7 @@ import java.util.List;
 
 class EtcFilesTest {
     private static final ClusterDnsSettings NO_DNS =
-            new ClusterDnsSettings(List.of(), "cluster.local");
+            new ClusterDnsSettings(List.of(), "cluster.local", List.of());
     private static final String HOST = "search corp\nnameserver 1.1.1.1\noptions ndots:1 edns0\n";
 
     @Test
@@ -72,7 +72,7 @@ class EtcFilesTest {
 
     @Test
     void aPodOfItsOwnNetworkIsNotGivenTheNodesLoopbackServer() {
-        var cluster = new ClusterDnsSettings(List.of("10.96.0.10"), "cluster.local");
+        var cluster = new ClusterDnsSettings(List.of("10.96.0.10"), "cluster.local", List.of());
         var stub = "search corp\nnameserver 127.0.0.53\n";
         var pod = pod("Always", container("a"));
         pod.getSpec().setDnsPolicy("Default");

@@ -19,6 +19,7 @@ import java.util.List;
  */
 record ImageArchive(JsonNode manifest, JsonNode index) {
 
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_JSON_BYTES = 16 << 20;
 
     /** Reads an uncompressed archive up to its last entry. */
@@ -37,7 +38,7 @@ record ImageArchive(JsonNode manifest, JsonNode index) {
     }
 
     private static JsonNode json(TarReader entries) throws IOException {
-        return new ObjectMapper().readTree(entries.content().readNBytes(MAX_JSON_BYTES));
+        return JSON.readTree(entries.content().readNBytes(MAX_JSON_BYTES));
     }
 
     /**
