@@ -2,6 +2,7 @@ package dev.kaptan.cli.check;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -33,7 +34,7 @@ final class UnauthorizedAccessProbe implements AutoCloseable {
     /** Creates a probe that presents the given client certificate, or none if null. */
     UnauthorizedAccessProbe(@Nullable SingleCertificateKeyManager identity) {
         tls = TlsContexts.insecure(identity);
-        client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build();
+        client = EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build();
     }
 
     /** Returns whether a GET request succeeds; false if the server does not respond. */

@@ -49,7 +49,7 @@ final class AutostartCommand implements Callable<Integer> {
      */
     private static final Pattern VARIABLES =
             Pattern.compile(
-                    "KAPTAN_(DIST|HEAP|TIERED|NO_AOT|LOGGING_FORMAT)|DOCKER_HOST|SSL_CERT_FILE|XDG_(DATA|CACHE)_HOME|(?i:(https?|no)_proxy)");
+                    "KAPTAN_(DIST|HEAP|TIERED|NO_AOT|LOGGING_FORMAT)|DOCKER_HOST|SSL_CERT_(FILE|DIR)|XDG_(DATA|CACHE)_HOME|(?i:(https?|no)_proxy)");
 
     private static final int STICKY = 01000;
     private static final int GROUP_WRITABLE = 020;

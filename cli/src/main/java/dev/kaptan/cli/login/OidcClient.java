@@ -184,9 +184,7 @@ final class OidcClient {
         if (http == null) {
             var authorities = authority == null ? "" : Files.readString(authority);
             http =
-                    HttpClient.newBuilder()
-                            .proxy(PROXIES)
-                            .sslContext(PemFiles.trusting(authorities, UnaryOperator.identity()))
+                    PROXIES.client(PemFiles.trusting(authorities, UnaryOperator.identity()))
                             .build();
         }
         try {

@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.api;
 
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.config.ExtenderSettings.Tls;
@@ -29,6 +30,7 @@ import javax.net.ssl.SSLContext;
 /** The HTTP client for one extender. It never sends cluster credentials. */
 public final class ExtenderClient {
     private static final int OK = 200;
+ private static final EnvironmentProxySelector PROXIES = EnvironmentProxySelector.FROM_PROCESS_ENV;
 
     /** How much larger than the request a response may be, to allow for failure reasons. */
     private static final long RESPONSE_ALLOWANCE_BYTES = 4L << 20;
@@ -43,11 +45,8 @@ public final class ExtenderClient {
      */
     public ExtenderClient(ExtenderSettings settings) {
         this.settings = settings;
-        var builder = ReconnectingHttpClient.forCalls().connectTimeout(settings.timeout());
-        if (settings.urlPrefix().startsWith("https:")) {
-            builder.sslContext(context(settings.tls()));
-        }
-        this.http = builder.build();
+        var tls = settings.urlPrefix().startsWith("https:") ? settings.tls() : null;
+        this.http = ReconnectingHttpClient.forCalls(PROXIES, context(tls)).connectTimeout(settings.timeout()).build();
     }
 
     private static SSLContext context(@Nullable Tls tls) {
@@ -75,7 +74,7 @@ public final class ExtenderClient {
         var url = settings.urlPrefix() + "/" + verb;
         var body = ModelSerialization.SHARED.asJson(args);
         var request =
-                HttpRequest.newBuilder(URI.create(url))
+                PROXIES.request(URI.create(url))
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofString(body))
                         .build();

@@ -68,7 +68,7 @@ class ConfigurationReferenceTest {
             | `BROWSER` | Program with which `kaptan login` opens the provider's page |
             | `KUBECONFIG` | File that `kaptan kubeconfig --merge` changes |
             | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the AOT cache |
-            | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE` | [Proxy settings](../how-to/corporate-proxy.md) |
+            | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE`, `SSL_CERT_DIR` | [Proxy settings](../how-to/corporate-proxy.md) |
             | `MANAGEMENT_OPENTELEMETRY_TRACING_EXPORT_OTLP_ENDPOINT` | [Trace collector](../how-to/traces.md) |
 
             ## Service properties

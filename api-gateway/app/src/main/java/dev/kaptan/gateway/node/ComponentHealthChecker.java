@@ -2,6 +2,9 @@ package dev.kaptan.gateway.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.service.tls.SystemAuthorities;
+import dev.kaptan.service.tls.TlsContexts;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 
@@ -35,7 +38,8 @@ public record ComponentHealthChecker(LocalEndpoints local, Map<String, URI> heal
         if (healthUrls.isEmpty()) {
             return List.of();
         }
-        try (var client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+        var tls = TlsContexts.client(null, SystemAuthorities.trustManager());
+ try (var client = EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var requested =
                     healthUrls.entrySet().stream()

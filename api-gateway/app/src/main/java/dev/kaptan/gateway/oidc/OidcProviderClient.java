@@ -32,10 +32,7 @@ final class OidcProviderClient {
     }
 
     static HttpClient httpClient(String authorities, EnvironmentProxySelector proxies) {
-        return ReconnectingHttpClient.forCalls()
-                .connectTimeout(TIMEOUT)
-                .proxy(proxies)
-                .sslContext(PemFiles.trusting(authorities, UnaryOperator.identity()))
+        return ReconnectingHttpClient.forCalls(proxies, PemFiles.trusting(authorities, UnaryOperator.identity())).connectTimeout(TIMEOUT)
                 .build();
     }
 

@@ -68,7 +68,7 @@ public final class PemFiles {
     /**
      * Creates a client context without a client certificate.
      *
-     * @param authorities PEM certificates, or empty for the JVM's trust store
+     * @param authorities PEM certificates, or empty for the system's CAs
      * @param server adds further checks of the server's certificate
      * @throws IllegalArgumentException if the CAs cannot be parsed
      */

@@ -89,11 +89,10 @@ public final class KubeconfigWebhookClient {
         HttpClient known = client;
         if (known == null) {
             known =
-                    ReconnectingHttpClient.forCalls()
+                    ReconnectingHttpClient.forCalls(proxies, server.tls())
                             .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
-                            .proxy(proxies)
-                            .sslContext(server.tls())
+                            
                             .build();
             client = known;
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.bootstrap.BootstrapToken;
@@ -100,7 +101,7 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
     }
 
     private String send(SSLContext tls, HttpRequest.Builder request) throws InterruptedException {
-        try (var client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build()) {
+        try (var client = EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build()) {
             var response =
                     BoundedHttpCall.send(client, request.build(), MAX_RESPONSE_BYTES, TIMEOUT);
             if (response.statusCode() != 200) {

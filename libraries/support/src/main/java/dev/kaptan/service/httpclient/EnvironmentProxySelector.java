@@ -11,12 +11,15 @@ import java.net.ProxySelector;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+
+import javax.net.ssl.SSLContext;
 
 /**
  * Selects the proxy for servers outside the cluster from {@code HTTPS_PROXY}, {@code HTTP_PROXY}
@@ -97,6 +100,14 @@ public final class EnvironmentProxySelector extends ProxySelector {
         // Keeps plus signs, which URLDecoder would turn into spaces.
         String text = URLDecoder.decode(user.replace("+", "%2B"), StandardCharsets.UTF_8);
         return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns a builder for a client with these proxies. Every HTTP client starts here, so that none
+     * falls back to the JVM's proxy or trust.
+     */
+    public HttpClient.Builder client(SSLContext tls) {
+        return HttpClient.newBuilder().proxy(this).sslContext(tls);
     }
 
     /** Returns a request builder that includes the proxy credentials for the URI, if any. */

@@ -18,7 +18,7 @@ public final class CaBundleSslContexts {
      * Creates a context that verifies the server's certificate against the given name instead of
      * the connection's address.
      *
-     * @param authorities PEM CA certificates; empty for the JVM's trust store
+     * @param authorities PEM CA certificates; empty for the system's CAs
      * @throws IllegalArgumentException if the certificates cannot be parsed
      */
     public static SSLContext forServer(String name, String authorities) {

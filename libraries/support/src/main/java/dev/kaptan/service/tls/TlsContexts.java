@@ -63,10 +63,17 @@ public final class TlsContexts {
     /**
      * Returns a PKIX trust manager that verifies chains, including validity dates and key usage.
      *
-     * @param authorities null for the JVM's CAs
+     * @param authorities null for the {@link SystemAuthorities}
      */
     public static X509ExtendedTrustManager trustManager(
             @Nullable Collection<? extends Certificate> authorities) {
+        return authorities == null ? SystemAuthorities.trustManager() : pkix(authorities);
+    }
+
+    /**
+     * @param authorities null for the JVM's CAs
+     */
+    static X509ExtendedTrustManager pkix(@Nullable Collection<? extends Certificate> authorities) {
         try {
             KeyStore store = null;
             if (authorities != null) {

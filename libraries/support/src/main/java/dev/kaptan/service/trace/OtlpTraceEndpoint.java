@@ -1,5 +1,9 @@
 package dev.kaptan.service.trace;
 
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import java.util.List;
+import dev.kaptan.service.tls.SystemAuthorities;
+import dev.kaptan.service.tls.TlsContexts;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
@@ -17,6 +21,10 @@ import java.util.Map;
  * @param proxies the proxy settings for reaching it
  */
 public record OtlpTraceEndpoint(URI endpoint, EnvironmentProxySelector proxies) {
+
+    /** With one of these properties, OpenTelemetry configures TLS itself. */
+    private static final List<String> OWN_TLS =
+            List.of("otel.exporter.otlp.certificate", "otel.exporter.otlp.traces.certificate", "otel.exporter.otlp.client.key", "otel.exporter.otlp.traces.client.key");
 
     /** Uses the proxy settings of this process. */
     public OtlpTraceEndpoint(String endpoint) {
@@ -39,15 +47,19 @@ public record OtlpTraceEndpoint(URI endpoint, EnvironmentProxySelector proxies) 
                                 "otel.exporter.otlp.traces.protocol", "http/protobuf",
                                 "otel.metrics.exporter", "none",
                                 "otel.logs.exporter", "none"))
-                .addSpanExporterCustomizer((exporter, properties) -> throughProxy(exporter));
+                .addSpanExporterCustomizer((exporter, properties) -> withProxyAndTrust(exporter, properties));
     }
 
-    private SpanExporter throughProxy(SpanExporter exporter) {
-        if (!(exporter instanceof OtlpHttpSpanExporter direct) || !proxies.usesProxy(endpoint)) {
+    private SpanExporter withProxyAndTrust(SpanExporter exporter, ConfigProperties properties) {
+        if (!(exporter instanceof OtlpHttpSpanExporter direct)) {
             return exporter;
         }
         var builder = direct.toBuilder().setProxy(ProxyOptions.create(proxies));
         proxies.credentials(endpoint).forEach(builder::addHeader);
+        if ("https".equals(endpoint.getScheme()) && OWN_TLS.stream().noneMatch(name -> properties.getString(name) != null)) {
+            var trust = SystemAuthorities.trustManager();
+            builder.setSslContext(TlsContexts.client(null, trust), trust);
+        }
         direct.shutdown();
         return builder.build();
     }

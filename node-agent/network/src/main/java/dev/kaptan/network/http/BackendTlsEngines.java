@@ -1,5 +1,6 @@
 package dev.kaptan.network.http;
 
+import dev.kaptan.service.tls.TlsContexts;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.NetUtil;
@@ -59,18 +60,6 @@ final class BackendTlsEngines {
     }
 
     private static SSLContext context(@Nullable BackendTls tls) {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(
-                    null,
-                    tls == null
-                            ? InsecureTrustManagerFactory.INSTANCE.getTrustManagers()
-                            : new TrustManager[] {BackendTrustManager.of(tls)},
-                    null);
-            return context;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException(
-                    "the CA certificates are unusable: " + e.getMessage(), e);
-        }
+        return tls == null ? TlsContexts.insecure() : TlsContexts.client(null, BackendTrustManager.of(tls));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.network.http;
 
+import dev.kaptan.service.tls.TlsContexts;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -28,25 +29,13 @@ final class BackendTrustManager implements X509TrustManager {
         this.names = names;
     }
 
-    static BackendTrustManager of(BackendTls tls) throws GeneralSecurityException, IOException {
-        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(tls.authorities().isEmpty() ? null : store(tls.authorities()));
-        return new BackendTrustManager(
-                (X509TrustManager) factory.getTrustManagers()[0],
+    static BackendTrustManager of(BackendTls tls) { return new BackendTrustManager(TlsContexts.trustManager(tls.authorities().isEmpty() ? null : tls.authorities()),
                 tls.subjectAltNames().isEmpty()
                         ? List.of(tls.serverName())
                         : tls.subjectAltNames());
     }
 
-    private static KeyStore store(List<X509Certificate> authorities)
-            throws GeneralSecurityException, IOException {
-        var store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (int i = 0; i < authorities.size(); i++) {
-            store.setCertificateEntry("ca-" + i, authorities.get(i));
-        }
-        return store;
-    }
+    
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)

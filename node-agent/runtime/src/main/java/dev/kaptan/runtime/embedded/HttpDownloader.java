@@ -4,6 +4,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.kaptan.service.tls.SystemAuthorities;
+import dev.kaptan.service.tls.TlsContexts;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.tls.CaBundleSslContexts;
 
@@ -25,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * Downloads large files.
  *
- * @param environment holds the proxy variables and {@code SSL_CERT_FILE}
+ * @param environment holds the variables for proxies and CAs
  * @param stallTimeout how long a download may make no progress
  */
 record HttpDownloader(Map<String, String> environment, Duration stallTimeout) {
@@ -53,9 +55,7 @@ record HttpDownloader(Map<String, String> environment, Duration stallTimeout) {
             throws IOException, InterruptedException {
         var proxies = new EnvironmentProxySelector(environment);
         var client =
-                HttpClient.newBuilder()
-                        .proxy(proxies)
-                        .sslContext(CaBundleSslContexts.forServer(address.getHost(), authorities()))
+                proxies.client(TlsContexts.client(null, SystemAuthorities.trustManager(environment)))
                         .build();
         try {
             var body = BodyHandlers.ofFile(file, CREATE, WRITE, TRUNCATE_EXISTING);
@@ -66,10 +66,7 @@ record HttpDownloader(Map<String, String> environment, Duration stallTimeout) {
         }
     }
 
-    private String authorities() throws IOException {
-        var file = Path.of(environment.getOrDefault("SSL_CERT_FILE", ""));
-        return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-    }
+    
 
     /** The client's own timeout ends with the headers. */
     private <T> T awaitWhileGrowing(Future<T> response, Path file)

@@ -144,13 +144,10 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
                 oldest.remove();
             }
             HttpClient created =
-                    ReconnectingHttpClient.forCalls()
+                    ReconnectingHttpClient.forCalls(proxies(endpoint), CaBundleSslContexts.forServer(endpoint.serverName(), endpoint.caBundle()))
                             .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
-                            .proxy(proxies(endpoint))
-                            .sslContext(
-                                    CaBundleSslContexts.forServer(
-                                            endpoint.serverName(), endpoint.caBundle()))
+                            
                             .build();
             clients.put(desired, created);
             return created;

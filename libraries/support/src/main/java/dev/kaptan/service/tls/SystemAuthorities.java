@@ -1,0 +1,86 @@
+package dev.kaptan.service.tls;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * The CAs for every server that has none configured: the JVM's, those in {@code SSL_CERT_FILE}, and
+ * those in the directories of {@code SSL_CERT_DIR}. As in Go, the defaults no longer apply if both
+ * variables are set, and a file or certificate that cannot be read is skipped.
+ */
+public final class SystemAuthorities {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SystemAuthorities.class);
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+
+    /** Reads the files on first use, which most clusters never reach. */
+    private static final class OfProcess {
+        static final X509ExtendedTrustManager TRUST = trustManager(System.getenv());
+    }
+
+    private SystemAuthorities() {}
+
+    /** Returns the trust manager for the variables of this process. */
+    public static X509ExtendedTrustManager trustManager() {
+        return OfProcess.TRUST;
+    }
+
+    /** Returns the trust manager for the given variables. */
+    public static X509ExtendedTrustManager trustManager(Map<String, String> environment) {
+        var file = environment.getOrDefault("SSL_CERT_FILE", "");
+        var directories = environment.getOrDefault("SSL_CERT_DIR", "");
+        if (file.isEmpty() && directories.isEmpty()) {
+            return TlsContexts.pkix(null);
+        }
+        var authorities = new LinkedHashSet<Certificate>();
+        if (file.isEmpty() || directories.isEmpty()) {
+            authorities.addAll(List.of(TlsContexts.pkix(null).getAcceptedIssuers()));
+        }
+        if (!file.isEmpty()) {
+            authorities.addAll(read(Path.of(file)));
+        }
+        for (var directory : directories.split(File.pathSeparator, -1)) {
+            var files = directory.isEmpty() ? null : new File(directory).listFiles(File::isFile);
+            for (var each : files == null ? new File[0] : files) {
+                authorities.addAll(read(each.toPath()));
+            }
+        }
+        return TlsContexts.pkix(authorities);
+    }
+
+    private static List<Certificate> read(Path file) {
+        var found = new ArrayList<Certificate>();
+        try {
+            var blocks = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+            while (blocks.find()) {
+                var pem = new ByteArrayInputStream(blocks.group().getBytes(StandardCharsets.ISO_8859_1));
+                try {
+                    found.add(CertificateFactory.getInstance("X.509").generateCertificate(pem));
+                } catch (CertificateException e) {
+                    LOG.warn("Skipped a CA certificate in {}: {}", file, e.getMessage());
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("Skipped the CA certificates in {}: {}", file, e.toString());
+        }
+        return found;
+    }
+}
