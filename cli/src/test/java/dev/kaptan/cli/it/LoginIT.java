@@ -59,7 +59,7 @@ class LoginIT {
                 Map.of(
                         "KAPTAN_GATEWAY_OIDC_ISSUERURL", provider.url(),
                         "KAPTAN_GATEWAY_OIDC_CLIENTID", "kaptan",
-                        "KAPTAN_GATEWAY_OIDC_CAFILE", provider.authorityFile().toString());
+                        "SSL_CERT_FILE", provider.authorityFile().toString());
         try (var cluster = LaunchedCluster.up(trust, 1, "--engine", "simulated")) {
             var credentials =
                     Stream.of(
@@ -69,8 +69,10 @@ class LoginIT {
                             "ann",
                             "--exec-command=" + KAPTAN,
                             "--exec-api-version=client.authentication.k8s.io/v1",
-                            "--exec-interactive-mode=Never");
-            run(Stream.concat(credentials, arguments().map("--exec-arg="::concat))
+                            "--exec-env=SSL_CERT_FILE=" + provider.authorityFile(),
+"--exec-interactive-mode=Never");
+            var withoutAuthority = arguments().filter(each -> !each.startsWith("--certificate-authority")).map("--exec-arg="::concat);
+ run(Stream.concat(credentials, withoutAuthority)
                             .toArray(String[]::new))
                     .orThrow();
 

@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.engine.admission.AddressClaimAdmission;
 import dev.kaptan.api.engine.admission.AdmissionChain;
 import dev.kaptan.api.engine.admission.CsrRequesterAdmission;
 import dev.kaptan.api.engine.admission.DefaultIngressClass;
@@ -352,7 +353,7 @@ final class ApiServerEngine implements ApiServer {
                         new ValidatingAdmissionWebhook(registry, authorizer, hooks),
                         new ResourceQuotaAdmission(resources, config.clock())),
                 List.of(
-                        new CsrRequesterAdmission(),
+                        new CsrRequesterAdmission(), new AddressClaimAdmission(registry, config.clock()),
                         new CsrConditionTimeDefaulter(config.clock()),
                         new PodCertificateVerifier(authorizer, config.clock()),
                         new DeviceTaintTimeDefaulter(config.clock()),

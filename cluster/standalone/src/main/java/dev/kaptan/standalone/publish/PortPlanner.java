@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.publish;
 
+import dev.kaptan.client.meta.ObjectClaims;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
@@ -40,7 +42,7 @@ record PortPlanner(boolean loadBalancers) {
     record Claim(Service service, PortForward forward, @Nullable String refusal) {}
 
     /**
-     * Returns all claims. A Service keeps the ports that it has, and otherwise the oldest wins.
+     * Returns all claims. A Service keeps the ports that it has, and otherwise the oldest claim wins.
      *
      * @param running the keys of the current forwards
      */
@@ -53,10 +55,7 @@ record PortPlanner(boolean loadBalancers) {
                         .sorted(
                                 Comparator.comparing((Claim claim) ->
                                                 !running.contains(claim.forward().key()))
-                                        .thenComparing(claim ->
-                                                claim.service()
-                                                        .getMetadata()
-                                                        .getCreationTimestamp())
+                                        .thenComparing(PortPlanner::since)
                                         .thenComparing(claim -> nameOf(claim.service())))
                         .toList();
         var owners = new HashMap<String, String>();
@@ -69,6 +68,10 @@ record PortPlanner(boolean loadBalancers) {
             claims.add(new Claim(claim.service(), claim.forward(), refusal));
         }
         return claims;
+    }
+
+    private static String since(Claim claim) {
+        return ObjectClaims.of(claim.service()).since(AddressClaims.balancerPort(claim.forward().protocol(), claim.forward().hostPort()));
     }
 
     private static @Nullable String refusal(Claim claim, Map<String, String> owners) {

@@ -1,5 +1,11 @@
 package dev.kaptan.client.gateway;
 
+import static java.util.Objects.requireNonNullElse;
+import java.util.function.BinaryOperator;
+import java.util.Map;
+import java.util.HashMap;
+import dev.kaptan.client.meta.ObjectClaims;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -121,6 +127,28 @@ public record GatewayRoute(
                     .endBackendRef();
         }
         return converted.build();
+    }
+
+    /**
+     * Returns since when the route has claimed each hostname on a listener that accepts it.
+     *
+     * @return API timestamps by the hostnames of {@link RouteAttachment.ListenerHostnames}
+     */
+    public Map<String, String> claimsOn(ResolvedListener listener) {
+        var claims = ObjectClaims.of(object);
+        var section =
+                parentRefs.stream()
+                        .filter(each -> listener.owner().equals(ListenerOwner.of(this, each)) && RouteAttachment.selects(each, listener))
+                        .map(each -> AddressClaims.section(listener.owner().claim(), requireNonNullElse(each.getSectionName(), ""), requireNonNullElse(each.getPort(), 0)))
+                        .min(Comparator.comparing(key -> claims.since(key)))
+                        .orElse("");
+        var times = new HashMap<String, String>();
+        for (var host : hostnames.isEmpty() ? List.of(HostnameMatcher.ANY) : hostnames) {
+            var since = claims.since(section, AddressClaims.host(host));
+            HostnameMatcher.intersect(listener.host(), List.of(host))
+                    .forEach(name -> times.merge(name, since, BinaryOperator.minBy(Comparator.naturalOrder())));
+        }
+        return times;
     }
 
     public String namespace() {

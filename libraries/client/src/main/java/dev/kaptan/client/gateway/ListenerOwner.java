@@ -2,6 +2,7 @@ package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
@@ -51,6 +52,11 @@ public record ListenerOwner(String kind, ObjectKey key) {
                         && (named.equals(GATEWAY) || named.equals(LISTENER_SET))
                 ? new ListenerOwner(named, new ObjectKey(namespace, name))
                 : null;
+    }
+
+    /** Returns the key of the {@link AddressClaims} of an object that attaches to this one. */
+    String claim() {
+        return AddressClaims.parent(kind, namespace(), key.name());
     }
 
     public boolean isGateway() {

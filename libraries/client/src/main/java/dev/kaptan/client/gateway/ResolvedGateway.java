@@ -2,6 +2,11 @@ package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.Comparator;
+import dev.kaptan.client.meta.ObjectClaims;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.client.meta.LabelSelectors;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
@@ -40,7 +45,7 @@ public record ResolvedGateway(
 
     /**
      * Merges the listeners of a Gateway and its ListenerSets (GEP-1713). In a conflict, the Gateway
-     * wins, and then the oldest ListenerSet.
+     * wins, and then the listener that a ListenerSet declared first.
      *
      * @param allSets the ListenerSets of all Gateways
      */
@@ -56,16 +61,26 @@ public record ResolvedGateway(
         var listeners =
                 new ArrayList<>(
                         resolve(own, gateway.getSpec().getListeners(), earlier, references));
-        for (var set : sets) {
-            if (allows(gateway, set.getMetadata().getNamespace(), references)) {
-                var entries =
-                        set.getSpec().getListeners().stream()
-                                .map(ResolvedGateway::listenerOf)
-                                .toList();
-                listeners.addAll(resolve(ListenerOwner.of(set), entries, earlier, references));
-            }
-        }
+        sets.stream()
+                .filter(set -> allows(gateway, set.getMetadata().getNamespace(), references))
+                .flatMap(set -> claims(set, own))
+                .sorted(Comparator.comparing(ListenerClaim::since))
+                .toList()
+                .forEach(claim -> listeners.addAll(resolve(claim.owner(), claim.listeners(), earlier, references)));
         return new ResolvedGateway(gateway, rejection(gateway.getSpec()), listeners, sets);
+    }
+
+    /** The listeners that a ListenerSet declared at one time. */
+    private record ListenerClaim(ListenerOwner owner, List<Listener> listeners, String since) {}
+
+    private static Stream<ListenerClaim> claims(ListenerSet set, ListenerOwner gateway) {
+        var claims = ObjectClaims.of(set);
+        var byTime = new TreeMap<String, List<Listener>>();
+        for (var entry : set.getSpec().getListeners()) {
+            var key = AddressClaims.listener(entry.getProtocol(), requireNonNullElse(entry.getPort(), 0), requireNonNullElse(entry.getHostname(), ""));
+            byTime.computeIfAbsent(claims.since(gateway.claim(), key), _ -> new ArrayList<>()).add(listenerOf(entry));
+        }
+        return byTime.entrySet().stream().map(each -> new ListenerClaim(ListenerOwner.of(set), each.getValue(), each.getKey()));
     }
 
     /**

@@ -253,7 +253,7 @@ class HostNetworkTest {
                                 controllers,
                                 events,
                                 proxy,
-                                (address, port) -> true)) {
+                                (_, _, _) -> true)) {
             ingresses.start();
             informers.start();
             api.create(ingressFor("web", 80));
@@ -447,7 +447,7 @@ class HostNetworkTest {
                                 controllers,
                                 events,
                                 proxy,
-                                (address, port) -> true)) {
+                                (_, _, _) -> true)) {
             ingresses.start();
             informers.start();
             for (int i = 0; i < 2; i++) {

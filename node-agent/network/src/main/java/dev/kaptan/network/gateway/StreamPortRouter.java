@@ -25,7 +25,7 @@ import java.util.function.IntUnaryOperator;
 /**
  * Routes the streams on one TLS, TCP or UDP port of a Gateway, by their server name if they have
  * one. Only the listener with the most specific hostname handles a connection. Within it, the most
- * specific route hostname wins, then the oldest route.
+ * specific route hostname wins, then the route that claimed it first.
  */
 final class StreamPortRouter implements StreamRouter {
 
@@ -71,8 +71,8 @@ final class StreamPortRouter implements StreamRouter {
                 port.listeners.putIfAbsent(listener.host(), Map.of());
             }
         }
-        for (var route : routes) {
-            if (route.route().kind() == kind) {
+        var claimed = new HashMap<List<String>, String>();
+ for (var route : routes) { if (route.route().kind() == kind) {
                 isolation.run(
                         route.route().object(),
                         () -> {
@@ -81,7 +81,13 @@ final class StreamPortRouter implements StreamRouter {
                                             route.route(), gateway, references)) {
                                 var byHost = rules.get(hosts.listener().id());
                                 if (byHost != null) {
-                                    hosts.names().forEach(name -> byHost.putIfAbsent(name, route));
+                                    route.route().claimsOn(hosts.listener()).forEach((name, since) -> {
+    var earliest = claimed.get(List.of(hosts.listener().id(), name));
+    if (earliest == null || since.compareTo(earliest) < 0) {
+        claimed.put(List.of(hosts.listener().id(), name), since);
+        byHost.put(name, route);
+    }
+});
                                 }
                             }
                         });

@@ -33,7 +33,7 @@ interface ExternalNameResolver {
     default ExternalNameResolver allowedBy(NetworkPolicyCheck policies) {
         return (name, port) -> {
             var address = resolve(name, port);
-            if (!policies.allows(IpAddress.of(address).toString(), port)) {
+            if (!policies.allows(IpAddress.of(address).toString(), port, "")) {
                 throw new ConnectException("a NetworkPolicy blocks " + name);
             }
             return address;

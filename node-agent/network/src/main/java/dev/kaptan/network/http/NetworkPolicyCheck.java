@@ -11,6 +11,8 @@ public interface NetworkPolicyCheck {
      * Returns whether the proxy may connect to a Pod.
      *
      * @param server the Pod's IP address
+     * @param namespace the namespace that chose the server, or empty if none is known. The Pod's
+     *     policies must also admit it, unless it is the Pod's own.
      */
-    boolean allows(String server, int port);
+    boolean allows(String server, int port, String namespace);
 }

@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param name the port name, or null if it is given by number
  * @param number the port number, or 0 if it is given by name
  * @param preferred the {@link BackendEndpoint#id} of the endpoint to select while it is ready
+ * @param chosenBy the namespace on whose behalf the proxy connects, or empty
  */
 public record ServiceBackend(
         ObjectKey service,
         @Nullable String name,
         int number,
         boolean udp,
-        @Nullable Long preferred) {
+        @Nullable Long preferred, String chosenBy) {
+ public ServiceBackend(ObjectKey service, @Nullable String name, int number, boolean udp, @Nullable Long preferred) { this(service, name, number, udp, preferred, requireNonNullElse(service.namespace(), "")); }
+
     public ServiceBackend(ObjectKey service, @Nullable String name, int number) {
         this(service, name, number, false, null);
     }
@@ -36,7 +39,11 @@ public record ServiceBackend(
     }
 
     public ServiceBackend preferring(@Nullable Long endpoint) {
-        return new ServiceBackend(service, name, number, udp, endpoint);
+        return new ServiceBackend(service, name, number, udp, endpoint, chosenBy); }
+
+    /** Returns this backend for an object of a namespace that need not be the Service's. */
+    public ServiceBackend onBehalfOf(String namespace) {
+        return new ServiceBackend(service, name, number, udp, preferred, namespace);
     }
 
     /** Returns the port of the Service that this backend names, or null if it has none. */

@@ -2,6 +2,8 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.meta.ObjectClaims;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.client.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
@@ -21,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Assigns each host to the namespace of the oldest Ingress that names it in a rule or a TLS entry.
+ * Assigns each host to the namespace that first named it in a rule or a TLS entry of an Ingress.
  * Rules without a host belong to no namespace. If that namespace names the host only in the class
  * nginx, it shares the host with the Ingresses of that class in other namespaces, as ingress-nginx
  * merges them.
@@ -39,27 +41,32 @@ record IngressHostOwnership(
                     .thenComparing(each -> each.getMetadata().getNamespace())
                     .thenComparing(each -> each.getMetadata().getName());
 
-    static IngressHostOwnership of(Collection<Ingress> ingresses) {
+    private record HostClaim(Ingress ingress, String host, String since) {}
+
+ static IngressHostOwnership of(Collection<Ingress> ingresses) {
         var sorted = ingresses.stream().sorted(OLDEST_FIRST).toList();
         var namespaces = new HashMap<String, String>();
         var guests = new HashMap<String, Set<String>>();
         var exclusive = new HashSet<String>();
-        for (var ingress : sorted) {
-            var namespace = ingress.getMetadata().getNamespace();
-            for (var host :
-                    Stream.concat(ruleHosts(ingress), tlsHosts(ingress))
-                            .filter(each -> !each.equals(IngressRouter.ANY))
-                            .toList()) {
-                boolean owns = namespaces.computeIfAbsent(host, _ -> namespace).equals(namespace);
-                if (owns && !IngressClasses.isNginx(ingress)) {
-                    exclusive.add(host);
-                } else if (!owns && IngressClasses.isNginx(ingress)) {
-                    guests.computeIfAbsent(host, _ -> new LinkedHashSet<>()).add(namespace);
-                }
+        for (var claim : sorted.stream().flatMap(IngressHostOwnership::claims).sorted(Comparator.comparing(HostClaim::since)).toList()) {
+            var host = claim.host();
+            var namespace = claim.ingress().getMetadata().getNamespace();
+            boolean owns = namespaces.computeIfAbsent(host, _ -> namespace).equals(namespace);
+            if (owns && !IngressClasses.isNginx(claim.ingress())) {
+                exclusive.add(host);
+            } else if (!owns && IngressClasses.isNginx(claim.ingress())) {
+                guests.computeIfAbsent(host, _ -> new LinkedHashSet<>()).add(namespace);
             }
         }
         guests.keySet().removeAll(exclusive);
         return new IngressHostOwnership(sorted, Map.copyOf(namespaces), Map.copyOf(guests));
+    }
+
+    private static Stream<HostClaim> claims(Ingress ingress) {
+        var claims = ObjectClaims.of(ingress);
+        return Stream.concat(ruleHosts(ingress), tlsHosts(ingress))
+                .filter(host -> !host.equals(IngressRouter.ANY))
+                .map(host -> new HostClaim(ingress, host, claims.since(AddressClaims.host(host))));
     }
 
     /** Returns the owner of a normalized host, and then its guests. */

@@ -212,7 +212,7 @@ public final class IngressProxy implements AutoCloseable {
             warningEvents.add(
                     ingress,
                     "HostConflict",
-                    "rules and certificates for %s are ignored: an older Ingress of another namespace has the same host"
+                    "rules and certificates for %s are ignored: another namespace named the same host earlier"
                             .formatted(String.join(", ", hosts)));
         }
     }

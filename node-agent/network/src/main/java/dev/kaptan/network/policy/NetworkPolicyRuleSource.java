@@ -47,7 +47,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     /** How long to wait for a starting Pod's IP to appear in the API. */
     private static final Duration POD_IP_TIMEOUT = Duration.ofMinutes(1);
 
-    private record PodPort(String address, int port) {}
+    private record PodPort(String address, int port, String chosenBy) {}
 
     private record StartingPod(Pod pod, String address, Instant since) {}
 
@@ -241,12 +241,12 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
      * connection from a client to the proxy.
      *
      * @param server the Pod's IP address in any spelling; one of the other family is allowed
-     */
-    public boolean allows(String server, int port) {
+ * @param namespace the namespace that chose the server, or empty
+ */ public boolean allows(String server, int port, String namespace) {
         if (policies.store().size() == 0) {
             return true;
         }
-        var key = new PodPort(server, port);
+        var key = new PodPort(server, port, namespace);
         var known = proxyVerdicts.get(key);
         if (known != null) {
             return known;
@@ -259,8 +259,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
                             planner.admitsProxy(
                                     parsed == null
                                             ? server
-                                            : parsed.address().unmapped().toString(),
-                                    port));
+                                            : parsed.address().unmapped().toString(), port, namespace));
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import java.util.function.Function;
+import java.util.Comparator;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Decides which Ingress or Gateway gets each port of {@code localhost} and of the advertised
  * address (ADR 107). Programs, Pods and other clusters come first. Then a Service keeps the ports
- * that it has, and otherwise the oldest wins.
+ * that it has, and otherwise the oldest claim wins.
  */
 final class HostPortAllocator {
 
@@ -72,9 +75,10 @@ final class HostPortAllocator {
      * Decides all ports again. Only one thread may call this and {@link #addressesOf}.
      *
      * @param proxies by their Services, the oldest first
+     * @param claims of each of these Services
      * @param listening from {@link HostListeningPorts#read}
      */
-    Allocation allocate(SequencedMap<ObjectKey, HostProxyEndpoint> proxies, Set<String> listening) {
+    Allocation allocate(SequencedMap<ObjectKey, HostProxyEndpoint> proxies, Function<ObjectKey, AddressClaims> claims, Set<String> listening) {
         var claimants = new HashMap<HostPort, List<ObjectKey>>();
         proxies.forEach((service, proxy) ->
                 portsOf(proxy)
@@ -88,7 +92,9 @@ final class HostPortAllocator {
         claimants.forEach((port, services) -> {
             var reason = outsideUse(port, listening);
             if (reason == null) {
-                var holder = holders.get(port);
+                var key = AddressClaims.balancerPort(port.protocol(), port.number());
+ services.sort(Comparator.comparing(service -> claims.apply(service).since(key)));
+ var holder = holders.get(port);
                 var winner =
                         holder != null && services.contains(holder) ? holder : services.getFirst();
                 next.put(port, winner);

@@ -59,8 +59,8 @@ public record NftElementClaim(
                 : new NftElementClaim(id, other, since, elements, structures);
     }
 
-    NftElementClaim since(String time) {
-        return precedence == Precedence.SHARED
+    /** Returns a claim that is not older than the time. */
+ NftElementClaim since(String time) { return precedence == Precedence.SHARED || time.compareTo(since) <= 0
                 ? this
                 : new NftElementClaim(id, precedence, time, elements, structures);
     }

@@ -2,6 +2,10 @@ package dev.kaptan.network.proxy;
 
 import static java.util.Objects.requireNonNullElse;
 
+import static java.util.Objects.requireNonNull;
+import java.util.HashMap;
+import dev.kaptan.client.meta.ObjectClaims;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -103,12 +107,16 @@ final class ServicePortReader {
     HostPortAllocator.Allocation allocateHostPorts(
             Function<ObjectKey, @Nullable Service> services, Set<String> listening) {
         var proxies = new LinkedHashMap<ObjectKey, HostProxyEndpoint>();
+        var claims = new HashMap<ObjectKey, AddressClaims>();
         hostServers.keySet().stream()
                 .flatMap(key -> Stream.ofNullable(services.apply(key)))
                 .sorted(OLDEST_FIRST)
-                .map(ObjectKey::of)
-                .forEach(key -> proxies.put(key, server(key)));
-        return hostPorts.allocate(proxies, listening);
+                .forEach(service -> {
+                    var key = ObjectKey.of(service);
+                    proxies.put(key, server(key));
+                    claims.put(key, ObjectClaims.of(service));
+                });
+        return hostPorts.allocate(proxies, key -> requireNonNull(claims.get(key)), listening);
     }
 
     /**

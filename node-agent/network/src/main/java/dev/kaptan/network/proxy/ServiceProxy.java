@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
@@ -456,17 +457,17 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
                                 .map(ProxyEndpoint::address)
                                 .distinct()
                                 .count());
-        var created = requireNonNullElse(service.getMetadata().getCreationTimestamp(), "");
+        var times = ObjectClaims.of(service);
         var kept =
                 key.equals(ServicePortReader.KUBERNETES_SERVICE)
                         ? ServiceRulePlanner.reserveEndpoints(all)
                         : List.<NftElementClaim>of();
         return Stream.of(
-                        ServiceRulePlanner.of(all),
+                        ServiceRulePlanner.of(all, times),
                         kept,
                         ports.server(key).claims(settings.bridgeAddress()))
                 .flatMap(List::stream)
-                .map(claim -> claim.since(created))
+                .map(claim -> claim.since(times.created()))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.AddressClaims;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +12,12 @@ final class ServiceRulePlanner {
     private ServiceRulePlanner() {}
 
     static List<NftElementClaim> of(List<ServicePortInfo> ports) {
-        return ports.stream().flatMap(ServiceRulePlanner::of).distinct().toList();
+        return of(ports, AddressClaims.of(null, null));
+    }
+
+    /** Like {@link #of(List)}, with the times at which the Service claimed its external IPs. */
+    static List<NftElementClaim> of(List<ServicePortInfo> ports, AddressClaims times) {
+        return ports.stream().flatMap(port -> of(port, times)).distinct().toList();
     }
 
     /**
@@ -32,7 +38,7 @@ final class ServiceRulePlanner {
                 .toList();
     }
 
-    private static Stream<NftElementClaim> of(ServicePortInfo port) {
+    private static Stream<NftElementClaim> of(ServicePortInfo port, AddressClaims times) { var portKey = AddressClaims.externalPort(port.protocol(), port.port());
         var claims = new ArrayList<NftElementClaim>();
         port.clusterAddresses()
                 .forEach(address -> {
@@ -40,7 +46,7 @@ final class ServiceRulePlanner {
                     claims.add(ServiceFrontendPlanner.ofCluster(address, port));
                 });
         port.externalAddresses()
-                .forEach(address -> claims.add(ServiceFrontendPlanner.ofExternal(address, port)));
+                .forEach(address -> claims.add(ServiceFrontendPlanner.ofExternal(address, port).since(times.since(AddressClaims.externalIp(address), portKey))));
         port.balancerAddresses()
                 .forEach(address -> claims.add(ServiceFrontendPlanner.ofBalancer(address, port)));
         if (port.nodePort() != 0) {

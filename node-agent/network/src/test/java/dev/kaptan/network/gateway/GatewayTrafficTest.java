@@ -55,7 +55,7 @@ class GatewayTrafficTest {
                     .build();
 
     private final HttpProxyServer proxy =
-            new HttpProxyServer(GatewayTrafficTest::choose, (address, port) -> true);
+            new HttpProxyServer(GatewayTrafficTest::choose, (_, _, _) -> true);
 
     @BeforeAll
     static void start() throws Exception {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
@@ -335,6 +337,46 @@ class RouteKindsTest {
                         expected
                                 ? List.of("Origin", origin, "true", "PUT", "x-a", "5")
                                 : List.of("Origin"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "host:other.example=3, older",
+        "host:a.example=3, newer",
+        "parent:Gateway/n/g/tls/0=3, newer",
+        "host:a.example=0, older"
+    })
+    void theRouteThatClaimedAHostnameFirstKeepsIt(String claims, String expected) {
+        listeners = "{name: tls, port: 1, protocol: TLS, tls: {mode: Passthrough}}";
+        tls("tls", "older", "a.example, other.example");
+        tls("tls", "newer", "a.example");
+        age(routes.getFirst().object(), routes.getLast().object(), claims);
+
+        var backend = streamPorts(RouteKind.TLS).get(1).route("a.example", InetAddress.getLoopbackAddress());
+        assertThat(backend.service().name()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listener:2/HTTP/own.example=3, older",
+        "listener:2/HTTP/a.example=3, newer",
+        "parent:Gateway/n/g=3, newer"
+    })
+    void theListenerSetThatClaimedAListenerFirstKeepsIt(String claims, String expected) {
+        var listener = "{name: %s, port: 2, protocol: HTTP, hostname: %s.example}";
+        var spec = "parentRef: {name: g}, listeners: [%s]";
+        sets.add(object(ListenerSet.class, spec.formatted(listener.formatted("older", "a") + ", " + listener.formatted("own", "own"))));
+        sets.add(object(ListenerSet.class, spec.formatted(listener.formatted("newer", "a"))));
+        age(sets.getFirst(), sets.getLast(), claims);
+
+        assertThat(gateway().served()).extracting(each -> each.listener().getName()).containsExactlyInAnyOrder("web", "own", expected);
+    }
+
+    private static void age(HasMetadata older, HasMetadata newer, String claimsOfOlder) {
+        older.getMetadata().setCreationTimestamp("1");
+        older.getMetadata().setAnnotations(Map.of(AddressClaims.ANNOTATION, claimsOfOlder));
+        newer.getMetadata().setCreationTimestamp("2");
+        newer.getMetadata().setName("newer");
     }
 
     private Map<Integer, StreamPortRouter> streamPorts(RouteKind kind) {

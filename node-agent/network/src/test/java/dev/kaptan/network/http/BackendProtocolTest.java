@@ -238,7 +238,7 @@ class BackendProtocolTest {
         var named =
                 proxy.closeLater(
                         new ProxyFixture(
-                                (address, port) -> !address.equals("127.0.0.2"),
+                                (address, port, _) -> !address.equals("127.0.0.2"),
                                 (name, port) ->
                                         InetAddress.getByName(
                                                 name.equals("open.example")

@@ -55,7 +55,7 @@ class HttpProxyServerTest {
 
     private final Set<Integer> closedPorts = ConcurrentHashMap.newKeySet();
     private final HttpProxyServer server =
-            new HttpProxyServer(this::choose, (address, port) -> !closedPorts.contains(port));
+            new HttpProxyServer(this::choose, (address, port, _) -> !closedPorts.contains(port));
     private final int port = server.open(HttpProxyServerTest::route, null);
 
     private BackendEndpoint choose(ServiceBackend serviceBackend, List<BackendEndpoint> tried) {
@@ -196,7 +196,7 @@ class HttpProxyServerTest {
         var impatient =
                 new HttpProxyServer(
                         this::choose,
-                        (address, port) -> true,
+                        (_, _, _) -> true,
                         Duration.ofMillis(300),
                         ExternalNameResolver.SYSTEM,
                         ChannelBudget.PROCESS);

@@ -25,7 +25,7 @@ final class ProxyFixture implements AutoCloseable {
     }
 
     ProxyFixture(ChannelBudget budget) {
-        this((address, port) -> true, ExternalNameResolver.SYSTEM, budget);
+        this((_, _, _) -> true, ExternalNameResolver.SYSTEM, budget);
     }
 
     ProxyFixture(NetworkPolicyCheck policies, ExternalNameResolver resolver, ChannelBudget budget) {

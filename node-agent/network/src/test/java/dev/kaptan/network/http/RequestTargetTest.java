@@ -45,7 +45,7 @@ class RequestTargetTest {
         var backendEndpoint = new BackendEndpoint("127.0.0.1", backend.getLocalPort());
         proxy =
                 new HttpProxyServer(
-                        (serviceBackend, tried) -> backendEndpoint, (address, number) -> true);
+                        (serviceBackend, tried) -> backendEndpoint, (_, _, _) -> true);
         port = proxy.open(this::route, null);
     }
 

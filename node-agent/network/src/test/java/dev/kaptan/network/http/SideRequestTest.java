@@ -27,7 +27,7 @@ class SideRequestTest {
             new HttpProxyServer(
                     (backend, tried) ->
                             tried.isEmpty() ? endpoints.get(backend.service().name()) : null,
-                    (_, _) -> true);
+                    (_, _, _) -> true);
     private final BlockingQueue<RawConnection.Message> main = new LinkedBlockingQueue<>();
     private final BlockingQueue<RawConnection.Message> side = new LinkedBlockingQueue<>();
 

@@ -23,7 +23,7 @@ class SniKeyManagerTest {
 
     private final Map<String, TlsCertificate> identities = new HashMap<>();
     private final HttpProxyServer server =
-            new HttpProxyServer((target, tried) -> null, (address, port) -> true);
+            new HttpProxyServer((target, tried) -> null, (_, _, _) -> true);
     private final int port =
             server.open(
                     request -> new RoutingDecision.Reject(404, "nothing"),

@@ -68,7 +68,7 @@ class StreamRelayTest {
                                 backend.udp()
                                         ? new BackendEndpoint("127.0.0.1", udpPod)
                                         : endpoints.get(tried.size()),
-                        (_, _) -> true,
+                        (_, _, _) -> true,
                         Duration.ofMinutes(1),
                         ExternalNameResolver.SYSTEM,
                         new ChannelBudget(BUDGET));
@@ -166,7 +166,7 @@ class StreamRelayTest {
                 var proxy =
                         new HttpProxyServer(
                                 (_, _) -> new BackendEndpoint("127.0.0.1", greeter.port()),
-                                (_, _) -> true);
+                                (_, _, _) -> true);
                 var routed = RawConnection.to(proxy.openTcp((_, _) -> BACKEND));
                 var unrouted = RawConnection.to(proxy.openTcp((_, _) -> null))) {
             assertThat(routed.rest()).isEqualTo("hello");

@@ -3,6 +3,7 @@ package dev.kaptan.network.ingress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.Set;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 
@@ -44,7 +45,10 @@ final class IngressFixture implements AutoCloseable {
     /** The headers of the last request that each Service received. */
     final Map<String, Headers> received = new ConcurrentHashMap<>();
 
-    final AtomicLong nanoTime = new AtomicLong();
+    /** The namespaces that NetworkPolicies do not admit. */
+ final Set<String> blocked = ConcurrentHashMap.newKeySet();
+
+ final AtomicLong nanoTime = new AtomicLong();
 
     /** The random number, and the Pod that gets a request unless another is preferred. */
     volatile int chance;
@@ -58,7 +62,7 @@ final class IngressFixture implements AutoCloseable {
                     _ -> chance);
     private final Map<String, HttpServer> pods = new ConcurrentHashMap<>();
     private final HttpClient client = new HttpClient();
-    private final HttpProxyServer proxy = new HttpProxyServer(this::choose, (_, _) -> true);
+    private final HttpProxyServer proxy = new HttpProxyServer(this::choose, (_, _, namespace) -> !blocked.contains(namespace));
     private volatile IngressRouter router = IngressRouter.NONE;
     final int port = proxy.open(request -> router.route(request, _ -> false), null);
 

@@ -2,6 +2,8 @@ package dev.kaptan.network.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
@@ -421,5 +423,26 @@ class NginxTrafficTest {
 
         assertThat(proxy.sync().passthrough()).isNull();
         assertThat(proxy.events).containsExactly("thief BadAnnotation");
+    }
+
+    @Test
+    void policiesJudgeAnAuthUrlByTheNamespaceOfItsIngress() throws Exception {
+        proxy.add("web", "h/", AUTH);
+        proxy.add("other/web", "other/", AUTH);
+        proxy.blocked.add("other");
+
+        assertThat(proxy.result("other/")).isEqualTo("500");
+        assertThat(proxy.received).isEmpty();
+        assertThat(proxy.result("h/")).isEqualTo("web");
+    }
+
+    @Test
+    void anOlderIngressThatNamedAHostLaterDoesNotOwnIt() throws Exception {
+        var thief = proxy.add("other/thief", "h/");
+        thief.getMetadata().setAnnotations(Map.of(AddressClaims.ANNOTATION, "host:h=2"));
+        proxy.add("shop", "h/").getSpec().setIngressClassName("kaptan");
+
+        assertThat(proxy.result("h/")).isEqualTo("shop");
+        assertThat(IngressHostOwnership.of(proxy.ingresses).conflicts(thief)).containsExactly("h");
     }
 }

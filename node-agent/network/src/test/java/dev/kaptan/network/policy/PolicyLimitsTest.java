@@ -124,8 +124,8 @@ class PolicyLimitsTest {
                 new ObjectKey("a", "damaged"),
                 ParsedNetworkPolicy.of(policy, IpFamily.IPV4, rejections::add));
 
-        assertThat(planner.admitsProxy("10.0.0.2", 80)).isFalse();
-        assertThat(planner.admitsProxy("10.0.0.3", 80)).isTrue();
+        assertThat(planner.admitsProxy("10.0.0.2", 80, "")).isFalse();
+        assertThat(planner.admitsProxy("10.0.0.3", 80, "")).isTrue();
         assertThat(rejections).hasSize(1);
     }
 }

@@ -64,7 +64,7 @@ class PolicyPlannerTest {
                 dropped += expected ? 0 : 1;
                 if (HERE.contains(packet.to())) {
                     var proxied = new Packet(PROXY, packet.to(), "TCP", packet.port());
-                    assertThat(book.admitsProxy(packet.to(), packet.port()))
+                    assertThat(book.admitsProxy(packet.to(), packet.port(), cluster.namespaceAt(packet.to())))
                             .as("seed %d, step %d: %s", seed, step, proxied)
                             .isEqualTo(cluster.admitsProxy(proxied));
                 }
@@ -134,7 +134,30 @@ class PolicyPlannerTest {
                     false | {from: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}
                     false | {from: [{namespaceSelector: {}}], ports: [{port: 80}]}
                     """)
-    void aPolicySeesTheProxyAsAPodOfKubeSystem(boolean admitted, String rule) {
+    void aPolicySeesTheProxyAsAPodOfKubeSystem(boolean admitted, String rule) { admit(rule); assertThat(book.admitsProxy("10.0.1.1", 8080, "a")).isEqualTo(admitted); }
+
+@ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | {}
+                    true  | {from: [{namespaceSelector: {}}]}
+                    true  | {from: [{namespaceSelector: {matchLabels: {name: kube-system}}}, {namespaceSelector: {matchLabels: {name: b}}}]}
+                    true  | {from: [{ipBlock: {cidr: 10.0.0.0/8}}]}
+                    false | {from: [{namespaceSelector: {matchLabels: {name: kube-system}}}]}
+                    false | {from: [{namespaceSelector: {matchLabels: {name: b}}}]}
+                    false | {from: [{ipBlock: {cidr: 10.211.0.1/32}}, {podSelector: {}}]}
+                    false | {from: [{namespaceSelector: {}, podSelector: {matchLabels: {app.kubernetes.io/name: kaptan-ingress}}}]}
+                    false | {from: [{namespaceSelector: {matchLabels: {name: kube-system}}}]}, {from: [{namespaceSelector: {}}], ports: [{port: 80}]}
+                    """)
+    void anotherNamespaceGetsThroughTheProxyOnlyIfItIsAdmittedToo(boolean admitted, String rules) {
+        admit(rules);
+        book.updateNamespace("b", Map.of("name", "b"));
+        assertThat(book.admitsProxy("10.0.1.1", 8080, "b")).isEqualTo(admitted);
+    }
+
+    private void admit(String rule) {
         var policy =
                 Serialization.unmarshal(
                         "metadata: {namespace: a, name: p}\nspec: {podSelector: {}, ingress: [%s]}"
@@ -146,7 +169,7 @@ class PolicyPlannerTest {
                 new PolicyPod("a", Map.of(), "10.0.1.1", false, List.of()));
         book.updatePolicy(
                 ObjectKey.of(policy), ParsedNetworkPolicy.of(policy, IpFamily.IPV4, _ -> {}));
-        assertThat(book.admitsProxy("10.0.1.1", 8080)).isEqualTo(admitted);
+        
     }
 
     @Test

@@ -49,6 +49,11 @@ public record ReferenceCluster(
         return PolicyPod.of(pod, pod.getStatus().getPodIP(), HERE);
     }
 
+    /** Returns the namespace of the running Pod with an address, or an empty text. */
+    String namespaceAt(String address) {
+        return pods.values().stream().map(ReferenceCluster::facts).filter(pod -> pod != null && pod.address().equals(address)).map(PolicyPod::namespace).findFirst().orElse("");
+    }
+
     /** Returns whether the packet is delivered. */
     public boolean allows(Packet packet) {
         return packet.from().equals(packet.to())

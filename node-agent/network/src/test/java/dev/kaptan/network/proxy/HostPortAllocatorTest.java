@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
@@ -29,12 +30,14 @@ class HostPortAllocatorTest {
                     IpFamily.IPV4,
                     port -> connections.add(port.number()) && accepting.contains(port.number()));
 
-    HostPortAllocatorTest() {
+    private String claimsOfOld = "";
+
+ HostPortAllocatorTest() {
         proxies.put(OLD, new HostProxyEndpoint(Map.of(80, 1, 443, 2)));
     }
 
     private HostPortAllocator.Allocation allocate() {
-        return allocator.allocate(proxies, listening);
+        return allocator.allocate(proxies, service -> service.equals(OLD) ? AddressClaims.of("1", claimsOfOld) : AddressClaims.of("2", null), listening);
     }
 
     private List<Integer> portsOf(ObjectKey service) {
@@ -114,5 +117,15 @@ class HostPortAllocatorTest {
                         new PodHostPort("udp", null, 443, "10.211.0.2", 80, null)));
         assertThat(allocate().refusals()).isEmpty();
         assertThat(portsOf(OLD)).containsExactly(80, 443);
+    }
+
+    @Test
+    void afterARestartAPortGoesToTheServiceThatClaimedItFirst() {
+        claimsOfOld = "port:443/TCP=3";
+        proxies.put(NEW, new HostProxyEndpoint(Map.of(80, 3, 443, 4)));
+        allocate();
+
+        assertThat(portsOf(OLD)).containsExactly(80);
+        assertThat(portsOf(NEW)).containsExactly(443);
     }
 }

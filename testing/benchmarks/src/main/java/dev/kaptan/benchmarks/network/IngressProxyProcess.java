@@ -39,7 +39,7 @@ public final class IngressProxyProcess {
                 new HttpProxyServer(
                         (serviceBackend, tried) ->
                                 pods.get(Math.floorMod(next.getAndIncrement(), pods.size())),
-                        (address, port) -> true)) {
+                        (_, _, _) -> true)) {
             System.out.println(READY + proxy.open(request -> everywhere, null));
             System.in.readAllBytes();
         }

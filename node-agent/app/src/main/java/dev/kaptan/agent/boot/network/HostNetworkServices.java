@@ -165,8 +165,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         var registry =
                 HostProxyRegistry.of(families.stream().map(NetworkRulesGate::proxy).toList());
         NetworkPolicyCheck policyCheck =
-                (server, port) ->
-                        families.stream().allMatch(each -> each.allowsProxy(server, port));
+                (server, port, namespace) ->
+                        families.stream().allMatch(each -> each.allowsProxy(server, port, namespace));
         var secrets =
                 view == null || !properties.readsSecrets()
                         ? null

@@ -92,8 +92,8 @@ record NetworkRulesGate(
     }
 
     /** Returns whether NetworkPolicies let the host's HTTP proxy connect to an address. */
-    boolean allowsProxy(String server, int port) {
-        return policies == null || policies.allows(server, port);
+    boolean allowsProxy(String server, int port, String namespace) {
+        return policies == null || policies.allows(server, port, namespace);
     }
 
     /**
