@@ -24,10 +24,17 @@ class SystemAuthoritiesTest {
     @Test
     void aBundleAddsItsReadableCertificates() throws Exception {
         var company = TestPki.in(folder, "company").authorityFile();
-        var bundle = Files.writeString(folder.resolve("bundle"), "# comment\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n" + Files.readString(company));
+        var bundle =
+                Files.writeString(
+                        folder.resolve("bundle"),
+                        "# comment\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
+                                + Files.readString(company));
 
-        assertThat(trusted(Map.of("SSL_CERT_FILE", bundle.toString()))).containsAll(OF_JVM).containsAll(PemFiles.certificates(company));
-        assertThat(trusted(Map.of("SSL_CERT_FILE", folder.resolve("missing").toString()))).hasSameElementsAs(OF_JVM);
+        assertThat(trusted(Map.of("SSL_CERT_FILE", bundle.toString())))
+                .containsAll(OF_JVM)
+                .containsAll(PemFiles.certificates(company));
+        assertThat(trusted(Map.of("SSL_CERT_FILE", folder.resolve("missing").toString())))
+                .hasSameElementsAs(OF_JVM);
     }
 
     @Test
@@ -36,8 +43,16 @@ class SystemAuthoritiesTest {
         var one = Files.copy(TestPki.in(folder, "one").authorityFile(), directory.resolve("one.0"));
         var two = TestPki.in(folder, "two").authorityFile();
 
-        assertThat(trusted(Map.of("SSL_CERT_FILE", two.toString(), "SSL_CERT_DIR", folder.resolve("missing") + ":" + directory)))
-                .containsExactlyInAnyOrder(PemFiles.certificates(one).getFirst(), PemFiles.certificates(two).getFirst());
+        assertThat(
+                        trusted(
+                                Map.of(
+                                        "SSL_CERT_FILE",
+                                        two.toString(),
+                                        "SSL_CERT_DIR",
+                                        folder.resolve("missing") + ":" + directory)))
+                .containsExactlyInAnyOrder(
+                        PemFiles.certificates(one).getFirst(),
+                        PemFiles.certificates(two).getFirst());
     }
 
     private static List<X509Certificate> trusted(Map<String, String> environment) {

@@ -183,9 +183,7 @@ final class OidcClient {
     private ObjectNode send(HttpRequest request) throws IOException, InterruptedException {
         if (http == null) {
             var authorities = authority == null ? "" : Files.readString(authority);
-            http =
-                    PROXIES.client(PemFiles.trusting(authorities, UnaryOperator.identity()))
-                            .build();
+            http = PROXIES.client(PemFiles.trusting(authorities, UnaryOperator.identity())).build();
         }
         try {
             var response = BoundedHttpCall.send(http, request, MAX_RESPONSE_BYTES, TIMEOUT);

@@ -70,11 +70,12 @@ class LoginIT {
                             "--exec-command=" + KAPTAN,
                             "--exec-api-version=client.authentication.k8s.io/v1",
                             "--exec-env=SSL_CERT_FILE=" + provider.authorityFile(),
-"--exec-interactive-mode=Never");
-            var withoutAuthority = arguments().filter(each -> !each.startsWith("--certificate-authority")).map("--exec-arg="::concat);
- run(Stream.concat(credentials, withoutAuthority)
-                            .toArray(String[]::new))
-                    .orThrow();
+                            "--exec-interactive-mode=Never");
+            var withoutAuthority =
+                    arguments()
+                            .filter(each -> !each.startsWith("--certificate-authority"))
+                            .map("--exec-arg="::concat);
+            run(Stream.concat(credentials, withoutAuthority).toArray(String[]::new)).orThrow();
 
             assertThat(
                             run(

@@ -33,7 +33,9 @@ public final class ClusterRoleAggregationController implements ControlLoop {
     public ClusterRoleAggregationController(ManagerContext shared) {
         var context = shared.of(NAME);
         this.context = context;
-        controller = context.controllers().controller("cluster_role_aggregation", 1, this::sync);
+        controller =
+                context.clusterScopedController(
+                        "cluster_role_aggregation", 1, ClusterRole.class, this::sync);
         roles = context.informers().of(ClusterRole.class);
         roles.handle(InformerEventHandler.onAny(changed -> enqueueAll()));
     }

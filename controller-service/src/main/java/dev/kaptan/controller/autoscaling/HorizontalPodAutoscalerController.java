@@ -63,8 +63,11 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         scales = new ScaleClient(client, kinds);
         metrics = source.apply(client, kinds);
         controller =
-                context.controllers()
-                        .controller("horizontal_pod_autoscaler", WORKERS, this::reconcile);
+                context.controller(
+                        "horizontal_pod_autoscaler",
+                        WORKERS,
+                        HorizontalPodAutoscaler.class,
+                        this::reconcile);
         pods = context.informers().of(Pod.class).store();
         autoscalers = context.informers().of(HorizontalPodAutoscaler.class).store();
         overlaps = new AutoscalerOverlapDetector(autoscalers);

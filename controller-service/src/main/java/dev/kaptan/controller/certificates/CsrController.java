@@ -26,7 +26,9 @@ final class CsrController implements ControlLoop {
 
     CsrController(String name, ManagerContext context, CsrHandler csrHandler) {
         this.csrHandler = csrHandler;
-        controller = context.controllers().controller(name, 1, this::reconcile);
+        controller =
+                context.clusterScopedController(
+                        name, 1, CertificateSigningRequest.class, this::reconcile);
         requests = context.informers().of(CertificateSigningRequest.class);
         requests.handle(
                 InformerEventHandler.onAny(

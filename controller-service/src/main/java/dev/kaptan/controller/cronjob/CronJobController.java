@@ -41,7 +41,7 @@ public final class CronJobController implements ControlLoop {
     public CronJobController(ManagerContext shared) {
         var context = shared.of("cronjob-controller");
         this.context = context;
-        controller = context.controllers().controller("cronjob", WORKERS, this::reconcile);
+        controller = context.controller("cronjob", WORKERS, CronJob.class, this::reconcile);
         cronJobs = context.informers().of(CronJob.class);
         jobs = context.informers().of(Job.class).index(CacheIndex.byController());
         cronJobs.handle(InformerEventHandler.onAny(this::enqueue));

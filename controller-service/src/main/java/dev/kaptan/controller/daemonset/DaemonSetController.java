@@ -51,7 +51,7 @@ public final class DaemonSetController implements ControlLoop {
     public DaemonSetController(ManagerContext shared) {
         var context = shared.of("daemon-set-controller", "daemonset-controller");
         this.context = context;
-        controller = context.controllers().controller("daemonset", WORKERS, this::reconcile);
+        controller = context.controller("daemonset", WORKERS, DaemonSet.class, this::reconcile);
         sets = context.informers().of(DaemonSet.class);
         nodes = context.informers().of(Node.class);
         history = new ControllerRevisionHistory(context, DaemonPodFactory.HASH);

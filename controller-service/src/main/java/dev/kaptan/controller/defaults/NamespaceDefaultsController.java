@@ -58,7 +58,8 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
             ManagerContext context) {
         this.client = context.client();
         this.defaults = defaults;
-        controller = context.controllers().controller(name, WORKERS, this::reconcile);
+        controller =
+                context.clusterScopedController(name, WORKERS, Namespace.class, this::reconcile);
         namespaces = context.informers().of(Namespace.class);
         // Watch by name, so that the informer caches only one object per namespace.
         objects =

@@ -32,7 +32,7 @@ public final class DeploymentController implements ControlLoop {
     public DeploymentController(ManagerContext shared) {
         var context = shared.of("deployment-controller");
         this.context = context;
-        controller = context.controllers().controller("deployment", WORKERS, this::reconcile);
+        controller = context.controller("deployment", WORKERS, Deployment.class, this::reconcile);
         deployments = context.informers().of(Deployment.class);
         sets = context.informers().of(ReplicaSet.class);
         refManager = new ControllerRefManager<>(context.client(), sets);

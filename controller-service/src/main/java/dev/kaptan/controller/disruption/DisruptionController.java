@@ -30,7 +30,9 @@ public final class DisruptionController implements ControlLoop {
     public DisruptionController(ManagerContext shared) {
         var context = shared.of("disruption-controller", "controllermanager");
         this.context = context;
-        controller = context.controllers().controller("disruption", WORKERS, this::reconcile);
+        controller =
+                context.controller(
+                        "disruption", WORKERS, PodDisruptionBudget.class, this::reconcile);
         budgets = context.informers().of(PodDisruptionBudget.class);
         pods = context.informers().of(Pod.class);
         scales = new ApiScaleFinder(context);

@@ -33,7 +33,7 @@ public final class StaleDisruptionController implements ControlLoop {
 
     public StaleDisruptionController(ManagerContext shared) {
         context = shared.of("disruption-controller", "controllermanager");
-        controller = context.controllers().controller("stale_pod_disruption", 1, this::reconcile);
+        controller = context.controller("stale_pod_disruption", 1, Pod.class, this::reconcile);
         pods = context.informers().of(Pod.class);
         pods.handle(InformerEventHandler.onAny(this::changed));
     }

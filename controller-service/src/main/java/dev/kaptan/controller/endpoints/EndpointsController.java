@@ -48,7 +48,7 @@ public final class EndpointsController implements ControlLoop {
     public EndpointsController(ManagerContext shared) {
         var context = shared.of("endpoint-controller");
         this.context = context;
-        controller = context.controllers().controller("endpoint", WORKERS, this::reconcile);
+        controller = context.controller("endpoint", WORKERS, Service.class, this::reconcile);
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
         endpoints = context.informers().of(Endpoints.class);

@@ -46,7 +46,7 @@ public final class EndpointSliceController implements ControlLoop {
     public EndpointSliceController(ManagerContext shared) {
         var context = shared.of("endpointslice-controller", "endpoint-slice-controller");
         events = context.events();
-        controller = context.controllers().controller("endpoint_slice", WORKERS, this::reconcile);
+        controller = context.controller("endpoint_slice", WORKERS, Service.class, this::reconcile);
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
         nodes = context.informers().of(Node.class);

@@ -31,8 +31,8 @@ public final class EndpointSliceMirroringController implements ControlLoop {
     public EndpointSliceMirroringController(ManagerContext shared) {
         var context = shared.of("endpointslicemirroring-controller");
         controller =
-                context.controllers()
-                        .controller("endpoint_slice_mirroring", WORKERS, this::reconcile);
+                context.controller(
+                        "endpoint_slice_mirroring", WORKERS, Endpoints.class, this::reconcile);
         services = context.informers().of(Service.class);
         endpoints = context.informers().of(Endpoints.class);
         slices =

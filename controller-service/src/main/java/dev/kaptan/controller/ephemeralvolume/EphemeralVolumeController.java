@@ -27,7 +27,7 @@ public final class EphemeralVolumeController implements ControlLoop {
     public EphemeralVolumeController(ManagerContext shared) {
         var context = shared.of("ephemeral-volume-controller", "ephemeral_volume");
         this.context = context;
-        controller = context.controllers().controller("ephemeral_volume", 4, this::reconcile);
+        controller = context.controller("ephemeral_volume", 4, Pod.class, this::reconcile);
         pods = context.informers().of(Pod.class).store();
         claims = context.informers().of(PersistentVolumeClaim.class).store();
         context.informers().of(Pod.class).handle(InformerEventHandler.onAny(this::podChanged));

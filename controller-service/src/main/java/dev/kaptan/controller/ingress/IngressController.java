@@ -48,7 +48,7 @@ public final class IngressController implements ControlLoop {
     public IngressController(ManagerContext shared) {
         var context = shared.of("kaptan-ingress-controller", "ingress-controller");
         this.context = context;
-        this.controller = context.controllers().controller("ingress", 1, this::reconcile);
+        this.controller = context.controller("ingress", 1, Ingress.class, this::reconcile);
         this.classes = context.informers().of(IngressClass.class);
         this.ingresses = context.informers().of(Ingress.class);
         this.services = context.informers().of(Service.class);

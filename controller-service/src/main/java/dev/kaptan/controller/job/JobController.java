@@ -49,7 +49,7 @@ public final class JobController implements ControlLoop {
     public JobController(ManagerContext shared) {
         var context = shared.of("job-controller");
         this.context = context;
-        controller = context.controllers().controller("job", WORKERS, this::reconcile);
+        controller = context.controller("job", WORKERS, Job.class, this::reconcile);
         jobs = context.informers().of(Job.class);
         allPods = context.informers().of(Pod.class).index(TRACKED_PODS_BY_JOB);
         pods =

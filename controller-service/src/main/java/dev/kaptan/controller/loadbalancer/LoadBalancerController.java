@@ -46,7 +46,7 @@ public final class LoadBalancerController implements ControlLoop {
         this.context = context;
         addresses = new LoadBalancerIpAllocator(ranges);
         // One worker, because two could assign the same IP to two Services.
-        controller = context.controllers().controller("service_lb", 1, this::reconcile);
+        controller = context.controller("service_lb", 1, Service.class, this::reconcile);
         services = context.informers().of(Service.class);
         services.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));

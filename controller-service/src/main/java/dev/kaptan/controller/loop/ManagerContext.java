@@ -3,8 +3,13 @@ package dev.kaptan.controller.loop;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
+import dev.kaptan.client.event.SyncErrorReporter;
+import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.Reconciler;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 import java.time.InstantSource;
@@ -28,6 +33,35 @@ public record ManagerContext(
         InstantSource clock,
         ParallelWriteExecutor writes,
         Function<String, KubernetesClient> accounts) {
+
+    /**
+     * Creates an unstarted controller whose keys are those of namespaced objects. An unexpected
+     * error in a sync reaches the object as an Event.
+     */
+    public Controller<ObjectKey> controller(
+            String name,
+            int workers,
+            Class<? extends HasMetadata> type,
+            Reconciler<ObjectKey> reconciler) {
+        return controllers.controller(
+                name,
+                workers,
+                SyncErrorReporter.around(
+                        reconciler, events, key -> informers.of(type).store().get(key)));
+    }
+
+    /** Like {@link #controller}, for the names of cluster-scoped objects. */
+    public Controller<String> clusterScopedController(
+            String name,
+            int workers,
+            Class<? extends HasMetadata> type,
+            Reconciler<String> reconciler) {
+        return controllers.controller(
+                name,
+                workers,
+                SyncErrorReporter.around(
+                        reconciler, events, key -> informers.of(type).store().get(null, key)));
+    }
 
     /** Returns the context of one controller, using its ServiceAccount name as its Event source. */
     public ManagerContext of(String account) {

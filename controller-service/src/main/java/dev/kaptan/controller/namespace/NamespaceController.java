@@ -66,7 +66,9 @@ public final class NamespaceController implements ControlLoop {
         this.context = context;
         dynamic = new DynamicClient(context.client());
         discovery = new DiscoveryClient(dynamic);
-        controller = context.controllers().controller("namespace", WORKERS, this::reconcile);
+        controller =
+                context.clusterScopedController(
+                        "namespace", WORKERS, Namespace.class, this::reconcile);
         namespaces = context.informers().of(Namespace.class);
         namespaces.handle(
                 InformerEventHandler.onAny(each -> {

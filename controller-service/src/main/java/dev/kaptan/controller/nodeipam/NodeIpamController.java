@@ -41,7 +41,7 @@ public final class NodeIpamController implements ControlLoop {
         var context = shared.of("node-controller", "cidrAllocator");
         this.context = context;
         ranges = clusterCidrs.stream().map(NodeCidrAllocator::new).toList();
-        controller = context.controllers().controller("node_ipam", 1, this::reconcile);
+        controller = context.clusterScopedController("node_ipam", 1, Node.class, this::reconcile);
         nodes = context.informers().of(Node.class);
         nodes.handle(new NodeHandler());
     }

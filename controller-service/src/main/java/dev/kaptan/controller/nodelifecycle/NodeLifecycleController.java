@@ -54,7 +54,9 @@ public final class NodeLifecycleController implements ControlLoop {
         this.evictionQueue = new ZoneEvictionRateLimiter(rates);
         this.grace = grace;
         this.heartbeats = heartbeats;
-        controller = context.controllers().controller("node_lifecycle", WORKERS, this::reconcile);
+        controller =
+                context.clusterScopedController(
+                        "node_lifecycle", WORKERS, Node.class, this::reconcile);
         nodes = context.informers().of(Node.class);
         var leases = context.informers().of(Lease.class);
         var pods = context.informers().of(Pod.class).index(CacheIndex.podsByNode());

@@ -36,7 +36,7 @@ public final class NodeTtlController implements ControlLoop {
     public NodeTtlController(ManagerContext shared) {
         var context = shared.of("ttl-controller");
         client = new DynamicClient(context.client());
-        controller = context.controllers().controller("ttlcontroller", 1, this::reconcile);
+        controller = context.controller("ttlcontroller", 1, Node.class, this::reconcile);
         nodes = context.informers().of(Node.class);
         nodes.handle(
                 InformerEventHandler.onAny(node -> controller.queue().add(ObjectKey.of(node))));

@@ -39,7 +39,11 @@ public final class PolicyStatusController implements ControlLoop {
     public PolicyStatusController(ManagerContext shared) {
         context = shared.of("validatingadmissionpolicy-status-controller");
         controller =
-                context.controllers().controller("validatingadmissionpolicy_status", 1, this::sync);
+                context.clusterScopedController(
+                        "validatingadmissionpolicy_status",
+                        1,
+                        ValidatingAdmissionPolicy.class,
+                        this::sync);
         policies = context.informers().of(ValidatingAdmissionPolicy.class);
         policies.handle(
                 InformerEventHandler.onAny(

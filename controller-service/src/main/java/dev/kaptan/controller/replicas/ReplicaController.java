@@ -55,7 +55,7 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         this.kind = kind;
         this.context = context;
         clock = context.clock();
-        controller = context.controllers().controller(name, WORKERS, this::reconcile);
+        controller = context.controller(name, WORKERS, kind.type(), this::reconcile);
         owners = context.informers().of(kind.type()).index(CacheIndex.byController());
         pods =
                 new OwnedPodTracker<>(

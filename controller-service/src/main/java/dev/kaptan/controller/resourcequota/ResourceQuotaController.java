@@ -54,7 +54,8 @@ public final class ResourceQuotaController implements ControlLoop {
         var context = shared.of("resourcequota-controller");
         this.context = context;
         jsonConverter = new QuotaJsonConverter(context.client().getKubernetesSerialization());
-        controller = context.controllers().controller("resource_quota", WORKERS, this::reconcile);
+        controller =
+                context.controller("resource_quota", WORKERS, ResourceQuota.class, this::reconcile);
         quotas = context.informers().of(ResourceQuota.class);
         calculator =
                 new QuotaUsageCalculator(

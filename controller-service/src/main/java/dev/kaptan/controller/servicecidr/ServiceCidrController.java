@@ -45,7 +45,9 @@ public final class ServiceCidrController implements ControlLoop {
     public ServiceCidrController(ManagerContext context) {
         client = new DynamicClient(context.of("service-cidrs-controller").client());
         clock = context.clock();
-        controller = context.controllers().controller("service_cidrs", 1, this::reconcile);
+        controller =
+                context.clusterScopedController(
+                        "service_cidrs", 1, ServiceCIDR.class, this::reconcile);
         var informer = context.informers().of(ServiceCIDR.class);
         ranges = informer.store();
         informer.handle(

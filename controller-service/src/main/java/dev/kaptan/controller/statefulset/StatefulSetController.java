@@ -48,7 +48,7 @@ public final class StatefulSetController implements ControlLoop {
     public StatefulSetController(ManagerContext shared) {
         var context = shared.of("statefulset-controller");
         this.context = context;
-        controller = context.controllers().controller("statefulset", WORKERS, this::reconcile);
+        controller = context.controller("statefulset", WORKERS, StatefulSet.class, this::reconcile);
         sets = context.informers().of(StatefulSet.class);
         history = new ControllerRevisionHistory(context, ControllerRevisions.HASH);
         claims = new StatefulSetPvcControl(context);

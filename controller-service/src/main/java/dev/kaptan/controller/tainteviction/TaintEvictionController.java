@@ -42,7 +42,7 @@ public final class TaintEvictionController implements ControlLoop {
     public TaintEvictionController(ManagerContext shared) {
         var context = shared.of("node-controller", "taint-eviction-controller");
         this.context = context;
-        controller = context.controllers().controller("taint_eviction", WORKERS, this::reconcile);
+        controller = context.controller("taint_eviction", WORKERS, Pod.class, this::reconcile);
         nodes = context.informers().of(Node.class);
         pods = context.informers().of(Pod.class).index(CacheIndex.podsByNode());
         nodes.handle(new NodeHandler());

@@ -31,7 +31,7 @@ public final class TtlAfterFinishedController implements ControlLoop {
     public TtlAfterFinishedController(ManagerContext shared) {
         var context = shared.of("ttl-after-finished-controller");
         this.context = context;
-        controller = context.controllers().controller("ttlafterfinished", WORKERS, this::reconcile);
+        controller = context.controller("ttlafterfinished", WORKERS, Job.class, this::reconcile);
         jobs = context.informers().of(Job.class);
         jobs.handle(InformerEventHandler.onAny(this::enqueueIfExpiring));
     }

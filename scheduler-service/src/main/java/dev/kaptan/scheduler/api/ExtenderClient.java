@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.config.ExtenderSettings.Tls;
 import dev.kaptan.scheduler.framework.Extender.ExtenderException;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.httpclient.ReconnectingHttpClient;
 
 import io.fabric8.kubernetes.client.Config;
@@ -30,7 +30,8 @@ import javax.net.ssl.SSLContext;
 /** The HTTP client for one extender. It never sends cluster credentials. */
 public final class ExtenderClient {
     private static final int OK = 200;
- private static final EnvironmentProxySelector PROXIES = EnvironmentProxySelector.FROM_PROCESS_ENV;
+    private static final EnvironmentProxySelector PROXIES =
+            EnvironmentProxySelector.FROM_PROCESS_ENV;
 
     /** How much larger than the request a response may be, to allow for failure reasons. */
     private static final long RESPONSE_ALLOWANCE_BYTES = 4L << 20;
@@ -46,7 +47,10 @@ public final class ExtenderClient {
     public ExtenderClient(ExtenderSettings settings) {
         this.settings = settings;
         var tls = settings.urlPrefix().startsWith("https:") ? settings.tls() : null;
-        this.http = ReconnectingHttpClient.forCalls(PROXIES, context(tls)).connectTimeout(settings.timeout()).build();
+        this.http =
+                ReconnectingHttpClient.forCalls(PROXIES, context(tls))
+                        .connectTimeout(settings.timeout())
+                        .build();
     }
 
     private static SSLContext context(@Nullable Tls tls) {

@@ -45,7 +45,10 @@ class OutgoingConnectionsRuleTest {
                         .filter(type ->
                                 type.getAccessesFromSelf().stream()
                                         .map(JavaAccess::getTarget)
-                                        .anyMatch(target -> JVM_DEFAULTS.matcher(target.getFullName()).matches()))
+                                        .anyMatch(target ->
+                                                JVM_DEFAULTS
+                                                        .matcher(target.getFullName())
+                                                        .matches()))
                         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
                         .collect(Collectors.toCollection(TreeSet::new));
 

@@ -2,11 +2,11 @@ package dev.kaptan.gateway.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.service.tls.SystemAuthorities;
-import dev.kaptan.service.tls.TlsContexts;
-import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
+import dev.kaptan.service.tls.SystemAuthorities;
+import dev.kaptan.service.tls.TlsContexts;
 
 import java.io.IOException;
 import java.net.URI;
@@ -39,7 +39,8 @@ public record ComponentHealthChecker(LocalEndpoints local, Map<String, URI> heal
             return List.of();
         }
         var tls = TlsContexts.client(null, SystemAuthorities.trustManager());
- try (var client = EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build();
+        try (var client =
+                        EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var requested =
                     healthUrls.entrySet().stream()

@@ -32,7 +32,9 @@ final class OidcProviderClient {
     }
 
     static HttpClient httpClient(String authorities, EnvironmentProxySelector proxies) {
-        return ReconnectingHttpClient.forCalls(proxies, PemFiles.trusting(authorities, UnaryOperator.identity())).connectTimeout(TIMEOUT)
+        return ReconnectingHttpClient.forCalls(
+                        proxies, PemFiles.trusting(authorities, UnaryOperator.identity()))
+                .connectTimeout(TIMEOUT)
                 .build();
     }
 

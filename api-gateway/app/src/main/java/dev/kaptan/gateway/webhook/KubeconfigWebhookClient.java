@@ -92,7 +92,6 @@ public final class KubeconfigWebhookClient {
                     ReconnectingHttpClient.forCalls(proxies, server.tls())
                             .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
-                            
                             .build();
             client = known;
         }

@@ -353,7 +353,8 @@ final class ApiServerEngine implements ApiServer {
                         new ValidatingAdmissionWebhook(registry, authorizer, hooks),
                         new ResourceQuotaAdmission(resources, config.clock())),
                 List.of(
-                        new CsrRequesterAdmission(), new AddressClaimAdmission(registry, config.clock()),
+                        new CsrRequesterAdmission(),
+                        new AddressClaimAdmission(registry, config.clock()),
                         new CsrConditionTimeDefaulter(config.clock()),
                         new PodCertificateVerifier(authorizer, config.clock()),
                         new DeviceTaintTimeDefaulter(config.clock()),

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 
 /** Verifies that the server records when an update adds a contested address, and nothing else. */
 class AddressClaimTest {
@@ -37,8 +37,12 @@ class AddressClaimTest {
                      "spec": {"group": "gateway.networking.k8s.io", "scope": "Namespaced", "names": {"plural": "%1$s", "kind": "%2$s"},
                       "versions": [{"name": "v1", "served": true, "storage": true,
                        "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
-                    """.formatted(plural, kind));
-            Polling.await(Duration.ofMinutes(1)).ignoreExceptions().until(() -> CLUSTER.get("/apis/gateway.networking.k8s.io/v1/" + plural) != null);
+                    """
+                            .formatted(plural, kind));
+            Polling.await(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() ->
+                            CLUSTER.get("/apis/gateway.networking.k8s.io/v1/" + plural) != null);
         }
     }
 
@@ -66,11 +70,20 @@ class AddressClaimTest {
                     """)
     void aClaimIsYoungerThanTheObjectsThatItCompetesWith(
             String apiVersion, String kind, String older, String rival, String edit, String key) {
-        var path = (kind.equals("Service") ? "/api/" : "/apis/") + apiVersion + "/namespaces/%s/" + kind.toLowerCase(Locale.ROOT) + (kind.equals("Ingress") ? "es" : "s");
+        var path =
+                (kind.equals("Service") ? "/api/" : "/apis/")
+                        + apiVersion
+                        + "/namespaces/%s/"
+                        + kind.toLowerCase(Locale.ROOT)
+                        + (kind.equals("Ingress") ? "es" : "s");
         var object = "{apiVersion: %s, kind: %s, metadata: {name: o}, spec: %s}";
         CLUSTER.post(path.formatted("default"), json(object.formatted(apiVersion, kind, older)));
-        var other = CLUSTER.post(path.formatted("kube-public"), json(object.formatted(apiVersion, kind, rival)));
-        var edited = CLUSTER.merge(path.formatted("default") + "/o", json("{spec: %s}".formatted(edit)));
+        var other =
+                CLUSTER.post(
+                        path.formatted("kube-public"),
+                        json(object.formatted(apiVersion, kind, rival)));
+        var edited =
+                CLUSTER.merge(path.formatted("default") + "/o", json("{spec: %s}".formatted(edit)));
         CLUSTER.delete(path.formatted("default") + "/o");
         CLUSTER.delete(path.formatted("kube-public") + "/o");
 
@@ -85,13 +98,25 @@ class AddressClaimTest {
     @Test
     void onlyRemovingTheClaimRemovesItsTime() {
         var own = INGRESSES.formatted("default") + "/i";
-        CLUSTER.post(INGRESSES.formatted("default"), json("{metadata: {name: i}, spec: {rules: [{host: x}]}}"));
-        CLUSTER.post(INGRESSES.formatted("kube-public"), json("{metadata: {name: i}, spec: {rules: [{host: z}]}}"));
+        CLUSTER.post(
+                INGRESSES.formatted("default"),
+                json("{metadata: {name: i}, spec: {rules: [{host: x}]}}"));
+        CLUSTER.post(
+                INGRESSES.formatted("kube-public"),
+                json("{metadata: {name: i}, spec: {rules: [{host: z}]}}"));
         var claimed = claims(CLUSTER.merge(own, json("{spec: {rules: [{host: z}]}}")));
 
         for (var path : List.of(own, own + "/status")) {
-            for (var annotations : List.of("null", "{%s: 'host:z=0'}".formatted(AddressClaims.ANNOTATION))) {
-                assertThat(claims(CLUSTER.merge(path, json("{metadata: {annotations: %s}}".formatted(annotations))))).isEqualTo(claimed);
+            for (var annotations :
+                    List.of("null", "{%s: 'host:z=0'}".formatted(AddressClaims.ANNOTATION))) {
+                assertThat(
+                                claims(
+                                        CLUSTER.merge(
+                                                path,
+                                                json(
+                                                        "{metadata: {annotations: %s}}"
+                                                                .formatted(annotations)))))
+                        .isEqualTo(claimed);
             }
         }
         var withoutHost = json("{spec: {rules: [{host: x}]}}");
@@ -101,7 +126,9 @@ class AddressClaimTest {
     }
 
     private static AddressClaims claims(JsonNode object) {
-        return AddressClaims.of(Json.text(object, "metadata", "creationTimestamp"), Json.text(object, "metadata", "annotations", AddressClaims.ANNOTATION));
+        return AddressClaims.of(
+                Json.text(object, "metadata", "creationTimestamp"),
+                Json.text(object, "metadata", "annotations", AddressClaims.ANNOTATION));
     }
 
     private static String json(String yaml) {

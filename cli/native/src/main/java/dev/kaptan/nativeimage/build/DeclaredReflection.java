@@ -242,10 +242,31 @@ public final class DeclaredReflection {
             if (field.isEnumConstant() || !Modifier.isStatic(field.getModifiers())) {
                 registry.access(field);
                 bind(field.getGenericType());
+                if (type.isRecord()) {
+                    elementArrays(field.getGenericType());
+                }
             }
         }
         bind(type.getGenericSuperclass());
         bindCompanions(type);
+    }
+
+    /**
+     * Jackson inspects the class of each collection that it writes, and creates an array of the
+     * element type for members such as {@code E[]}. Which classes have those depends on the value,
+     * even on its size, so every declared element type gets its array type.
+     */
+    private void elementArrays(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            for (var argument : generic.getActualTypeArguments()) {
+                var raw =
+                        argument instanceof ParameterizedType inner ? inner.getRawType() : argument;
+                if (raw instanceof Class<?> element) {
+                    registry.inspect(element.arrayType());
+                }
+                elementArrays(argument);
+            }
+        }
     }
 
     /** Annotations name nested serializers, and the client finds the list of a kind by its name. */

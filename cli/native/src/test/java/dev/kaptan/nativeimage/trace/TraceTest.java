@@ -2,9 +2,12 @@ package dev.kaptan.nativeimage.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.nativeimage.CollectionsSample;
 import dev.kaptan.nativeimage.ReflectionSample;
+import dev.kaptan.nativeimage.build.DeclaredReflection;
 import dev.kaptan.testing.ExternalCommand;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,20 +23,42 @@ class TraceTest {
 
     private static final Path METADATA = Path.of("src/main/metadata/reachability-metadata.json");
 
-    @Test
-    void aPatchedJvmReportsItsReflectionEvenIfItHalts(@TempDir Path patch, @TempDir Path traces)
-            throws IOException {
+    @TempDir private static Path patch;
+    @TempDir private Path traces;
+
+    @BeforeAll
+    static void patchTheJdk() throws IOException {
         JdkPatcher.main(new String[] {patch.toString()});
+    }
+
+    private void trace(Class<?> main, String classPath) {
         ExternalCommand.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--patch-module=java.base=" + patch,
                         "-D" + Recorder.DIRECTORY + "=" + traces,
                         "-cp",
-                        Path.of("target/test-classes").toAbsolutePath().toString(),
-                        ReflectionSample.class.getName(),
-                        ReflectionSample.class.getName())
+                        classPath,
+                        main.getName(),
+                        main.getName())
                 .run(Duration.ofMinutes(1))
                 .orThrow();
+    }
+
+    @Test
+    void theDeclarationsCoverTheArraysThatJacksonCreatesForCollections() throws IOException {
+        trace(CollectionsSample.class, System.getProperty("java.class.path"));
+        var declared = new TraceLines();
+        new DeclaredReflection(declared).reached(CollectionsSample.class);
+
+        assertThat(MetadataWriter.traced(traces))
+                .filteredOn(line -> line.contains("CollectionsSample") && line.endsWith("[]"))
+                .isNotEmpty()
+                .isSubsetOf(declared.lines);
+    }
+
+    @Test
+    void aPatchedJvmReportsItsReflectionEvenIfItHalts() throws IOException {
+        trace(ReflectionSample.class, Path.of("target/test-classes").toAbsolutePath().toString());
 
         var json = MetadataWriter.json(MetadataWriter.traced(traces));
         assertThat(MetadataWriter.json(MetadataWriter.lines(json))).isEqualTo(json);

@@ -1,10 +1,10 @@
 package dev.kaptan.standalone.join;
 
-import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.tls.CaBundleSslContexts;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -15,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -101,7 +100,8 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
     }
 
     private String send(SSLContext tls, HttpRequest.Builder request) throws InterruptedException {
-        try (var client = EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build()) {
+        try (var client =
+                EnvironmentProxySelector.NONE.client(tls).connectTimeout(TIMEOUT).build()) {
             var response =
                     BoundedHttpCall.send(client, request.build(), MAX_RESPONSE_BYTES, TIMEOUT);
             if (response.statusCode() != 200) {

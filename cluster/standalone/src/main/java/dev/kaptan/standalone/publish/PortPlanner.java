@@ -42,7 +42,8 @@ record PortPlanner(boolean loadBalancers) {
     record Claim(Service service, PortForward forward, @Nullable String refusal) {}
 
     /**
-     * Returns all claims. A Service keeps the ports that it has, and otherwise the oldest claim wins.
+     * Returns all claims. A Service keeps the ports that it has, and otherwise the oldest claim
+     * wins.
      *
      * @param running the keys of the current forwards
      */
@@ -71,7 +72,10 @@ record PortPlanner(boolean loadBalancers) {
     }
 
     private static String since(Claim claim) {
-        return ObjectClaims.of(claim.service()).since(AddressClaims.balancerPort(claim.forward().protocol(), claim.forward().hostPort()));
+        return ObjectClaims.of(claim.service())
+                .since(
+                        AddressClaims.balancerPort(
+                                claim.forward().protocol(), claim.forward().hostPort()));
     }
 
     private static @Nullable String refusal(Claim claim, Map<String, String> owners) {

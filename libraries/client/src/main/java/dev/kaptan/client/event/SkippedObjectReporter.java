@@ -16,6 +16,9 @@ public final class SkippedObjectReporter implements SkippedObjectListener {
     /** The Event reason used when the object is no longer skipped. */
     public static final String HANDLED = "ObjectHandled";
 
+    /** The message of a {@link #HANDLED} Event. */
+    public static final String HANDLED_MESSAGE = "Is no longer skipped";
+
     private final SkippedObjectListener log = SkippedObjectListener.toLog();
     private final EventRecorder events;
     private final Counter objects;
@@ -46,6 +49,6 @@ public final class SkippedObjectReporter implements SkippedObjectListener {
     @Override
     public void noLongerSkipped(HasMetadata object) {
         log.noLongerSkipped(object);
-        events.normal(object, HANDLED, "Is no longer skipped");
+        events.normal(object, HANDLED, HANDLED_MESSAGE);
     }
 }

@@ -1,9 +1,7 @@
 package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
-import java.util.function.BinaryOperator;
-import java.util.Map;
-import java.util.HashMap;
+
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -31,7 +29,10 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRouteBuilder;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.UDPRouteStatus;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /**
  * A route of any kind. The rules of all other kinds are expressed as those of an HTTPRoute, so that
@@ -138,15 +139,23 @@ public record GatewayRoute(
         var claims = ObjectClaims.of(object);
         var section =
                 parentRefs.stream()
-                        .filter(each -> listener.owner().equals(ListenerOwner.of(this, each)) && RouteAttachment.selects(each, listener))
-                        .map(each -> AddressClaims.section(listener.owner().claim(), requireNonNullElse(each.getSectionName(), ""), requireNonNullElse(each.getPort(), 0)))
+                        .filter(each ->
+                                listener.owner().equals(ListenerOwner.of(this, each))
+                                        && RouteAttachment.selects(each, listener))
+                        .map(each ->
+                                AddressClaims.section(
+                                        listener.owner().claim(),
+                                        requireNonNullElse(each.getSectionName(), ""),
+                                        requireNonNullElse(each.getPort(), 0)))
                         .min(Comparator.comparing(key -> claims.since(key)))
                         .orElse("");
         var times = new HashMap<String, String>();
         for (var host : hostnames.isEmpty() ? List.of(HostnameMatcher.ANY) : hostnames) {
             var since = claims.since(section, AddressClaims.host(host));
             HostnameMatcher.intersect(listener.host(), List.of(host))
-                    .forEach(name -> times.merge(name, since, BinaryOperator.minBy(Comparator.naturalOrder())));
+                    .forEach(name ->
+                            times.merge(
+                                    name, since, BinaryOperator.minBy(Comparator.naturalOrder())));
         }
         return times;
     }

@@ -2,12 +2,9 @@ package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.Comparator;
+import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
-import dev.kaptan.client.meta.LabelSelectors;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewaySpec;
@@ -19,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A Gateway and the validation results of its listeners.
@@ -66,7 +66,9 @@ public record ResolvedGateway(
                 .flatMap(set -> claims(set, own))
                 .sorted(Comparator.comparing(ListenerClaim::since))
                 .toList()
-                .forEach(claim -> listeners.addAll(resolve(claim.owner(), claim.listeners(), earlier, references)));
+                .forEach(claim ->
+                        listeners.addAll(
+                                resolve(claim.owner(), claim.listeners(), earlier, references)));
         return new ResolvedGateway(gateway, rejection(gateway.getSpec()), listeners, sets);
     }
 
@@ -77,10 +79,17 @@ public record ResolvedGateway(
         var claims = ObjectClaims.of(set);
         var byTime = new TreeMap<String, List<Listener>>();
         for (var entry : set.getSpec().getListeners()) {
-            var key = AddressClaims.listener(entry.getProtocol(), requireNonNullElse(entry.getPort(), 0), requireNonNullElse(entry.getHostname(), ""));
-            byTime.computeIfAbsent(claims.since(gateway.claim(), key), _ -> new ArrayList<>()).add(listenerOf(entry));
+            var key =
+                    AddressClaims.listener(
+                            entry.getProtocol(),
+                            requireNonNullElse(entry.getPort(), 0),
+                            requireNonNullElse(entry.getHostname(), ""));
+            byTime.computeIfAbsent(claims.since(gateway.claim(), key), time -> new ArrayList<>())
+                    .add(listenerOf(entry));
         }
-        return byTime.entrySet().stream().map(each -> new ListenerClaim(ListenerOwner.of(set), each.getValue(), each.getKey()));
+        return byTime.entrySet().stream()
+                .map(each ->
+                        new ListenerClaim(ListenerOwner.of(set), each.getValue(), each.getKey()));
     }
 
     /**

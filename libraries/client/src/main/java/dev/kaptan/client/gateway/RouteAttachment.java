@@ -20,7 +20,9 @@ public sealed interface RouteAttachment {
     /**
      * The hostnames for which a listener accepts a route.
      *
-     * @param names exact or wildcard hostnames, or {@link HostnameMatcher#ANY} */ record ListenerHostnames(ResolvedListener listener, List<String> names) {
+     * @param names exact or wildcard hostnames, or {@link HostnameMatcher#ANY}
+     */
+    record ListenerHostnames(ResolvedListener listener, List<String> names) {
         public ListenerHostnames {
             names = List.copyOf(names);
         }
@@ -75,7 +77,7 @@ public sealed interface RouteAttachment {
     }
 
     /** Returns whether a reference to its owner includes a listener. */
- static boolean selects(ParentReference parent, ResolvedListener listener) {
+    static boolean selects(ParentReference parent, ResolvedListener listener) {
         var section = parent.getSectionName();
         var port = parent.getPort();
         return (section == null || section.equals(listener.listener().getName()))

@@ -3,7 +3,6 @@ package dev.kaptan.helpers.net;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;

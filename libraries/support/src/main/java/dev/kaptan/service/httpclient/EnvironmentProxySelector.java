@@ -103,8 +103,8 @@ public final class EnvironmentProxySelector extends ProxySelector {
     }
 
     /**
-     * Returns a builder for a client with these proxies. Every HTTP client starts here, so that none
-     * falls back to the JVM's proxy or trust.
+     * Returns a builder for a client with these proxies. Every HTTP client starts here, so that
+     * none falls back to the JVM's proxy or trust.
      */
     public HttpClient.Builder client(SSLContext tls) {
         return HttpClient.newBuilder().proxy(this).sslContext(tls);

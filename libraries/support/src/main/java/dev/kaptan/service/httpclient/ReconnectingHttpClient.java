@@ -46,7 +46,8 @@ public final class ReconnectingHttpClient extends HttpClient {
     }
 
     /** Returns a builder for calls that have timeouts. A reconnection lets them complete. */
-    public static Builder forCalls(EnvironmentProxySelector proxies, SSLContext tls) { return new ReconnectingBuilder(proxies.client(tls), CALL_SILENCE, HttpClient::shutdown);
+    public static Builder forCalls(EnvironmentProxySelector proxies, SSLContext tls) {
+        return new ReconnectingBuilder(proxies.client(tls), CALL_SILENCE, HttpClient::shutdown);
     }
 
     /**

@@ -71,7 +71,9 @@ public final class SystemAuthorities {
         try {
             var blocks = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
             while (blocks.find()) {
-                var pem = new ByteArrayInputStream(blocks.group().getBytes(StandardCharsets.ISO_8859_1));
+                var pem =
+                        new ByteArrayInputStream(
+                                blocks.group().getBytes(StandardCharsets.ISO_8859_1));
                 try {
                     found.add(CertificateFactory.getInstance("X.509").generateCertificate(pem));
                 } catch (CertificateException e) {

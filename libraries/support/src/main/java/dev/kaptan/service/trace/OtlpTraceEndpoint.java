@@ -1,18 +1,18 @@
 package dev.kaptan.service.trace;
 
-import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
-import java.util.List;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.tls.SystemAuthorities;
 import dev.kaptan.service.tls.TlsContexts;
-import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdkBuilder;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.common.export.ProxyOptions;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -24,7 +24,11 @@ public record OtlpTraceEndpoint(URI endpoint, EnvironmentProxySelector proxies) 
 
     /** With one of these properties, OpenTelemetry configures TLS itself. */
     private static final List<String> OWN_TLS =
-            List.of("otel.exporter.otlp.certificate", "otel.exporter.otlp.traces.certificate", "otel.exporter.otlp.client.key", "otel.exporter.otlp.traces.client.key");
+            List.of(
+                    "otel.exporter.otlp.certificate",
+                    "otel.exporter.otlp.traces.certificate",
+                    "otel.exporter.otlp.client.key",
+                    "otel.exporter.otlp.traces.client.key");
 
     /** Uses the proxy settings of this process. */
     public OtlpTraceEndpoint(String endpoint) {
@@ -47,7 +51,8 @@ public record OtlpTraceEndpoint(URI endpoint, EnvironmentProxySelector proxies) 
                                 "otel.exporter.otlp.traces.protocol", "http/protobuf",
                                 "otel.metrics.exporter", "none",
                                 "otel.logs.exporter", "none"))
-                .addSpanExporterCustomizer((exporter, properties) -> withProxyAndTrust(exporter, properties));
+                .addSpanExporterCustomizer(
+                        (exporter, properties) -> withProxyAndTrust(exporter, properties));
     }
 
     private SpanExporter withProxyAndTrust(SpanExporter exporter, ConfigProperties properties) {
@@ -56,7 +61,8 @@ public record OtlpTraceEndpoint(URI endpoint, EnvironmentProxySelector proxies) 
         }
         var builder = direct.toBuilder().setProxy(ProxyOptions.create(proxies));
         proxies.credentials(endpoint).forEach(builder::addHeader);
-        if ("https".equals(endpoint.getScheme()) && OWN_TLS.stream().noneMatch(name -> properties.getString(name) != null)) {
+        if ("https".equals(endpoint.getScheme())
+                && OWN_TLS.stream().noneMatch(name -> properties.getString(name) != null)) {
             var trust = SystemAuthorities.trustManager();
             builder.setSslContext(TlsContexts.client(null, trust), trust);
         }

@@ -169,7 +169,11 @@ public final class ProbeManager implements Prober {
                     var times = ProbeSchedule.of(probe);
                     workers.put(kind, worker(kind, probe, times));
                     long period = times.period().toMillis();
-                    firstTicks.put(kind, kind == ProbeType.READINESS ? untilDelayEnd(times) : Duration.ofMillis(period - Math.floorMod(elapsed, period)));
+                    firstTicks.put(
+                            kind,
+                            kind == ProbeType.READINESS
+                                    ? untilDelayEnd(times)
+                                    : Duration.ofMillis(period - Math.floorMod(elapsed, period)));
                 }
             }
             workers.forEach((kind, worker) ->

@@ -10,6 +10,7 @@ import dev.kaptan.agent.plan.PodSnapshot;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.status.PodStatusGenerator;
 import dev.kaptan.agent.status.PodStatusInput;
+import dev.kaptan.client.event.SyncErrorReporter;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.trace.TracedPod;
@@ -57,6 +58,7 @@ final class PodWorker implements Runnable {
     private final PodWorkerContext context;
     private final Set<String> waitingForCapacity;
     private final PodStatusWriter statusWriter;
+    private final SyncErrorReporter<String, Pod> errors;
     private final PodWorkerState workerState = new PodWorkerState();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
@@ -84,6 +86,7 @@ final class PodWorker implements Runnable {
         this.waitingForCapacity = waitingForCapacity;
         this.statusWriter = new PodStatusWriter(context);
         this.uid = uid;
+        this.errors = context.events().syncErrors();
         this.context = context;
         this.firstSeen = context.clock().instant();
     }
@@ -169,6 +172,7 @@ final class PodWorker implements Runnable {
             var pod = context.pods().pod(uid);
             var nextSync = pod == null ? syncOrphan() : sync(statusWriter.newest(pod));
             retry = FIRST_RETRY;
+            errors.succeeded(uid);
             return nextSync;
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // The worker must survive, or the Pod would never terminate.
@@ -185,6 +189,7 @@ final class PodWorker implements Runnable {
                     retry,
                     e instanceof Error ? e.toString() : e.getMessage());
             LOG.debug("pod {}", uid, e);
+            errors.failed(uid, lastKnown, e);
             var nextSync = context.clock().instant().plus(retry);
             retry = Backoff.doubled(retry, MAX_RETRY);
             return earlier(nextSync, planned);

@@ -248,12 +248,7 @@ class HostNetworkTest {
         try (var events = events(reported);
                 var ingresses =
                         new IngressProxy(
-                                informers,
-                                null,
-                                controllers,
-                                events,
-                                proxy,
-                                (_, _, _) -> true)) {
+                                informers, null, controllers, events, proxy, (_, _, _) -> true)) {
             ingresses.start();
             informers.start();
             api.create(ingressFor("web", 80));
@@ -442,12 +437,7 @@ class HostNetworkTest {
         try (var events = events(reported);
                 var ingresses =
                         new IngressProxy(
-                                informers,
-                                null,
-                                controllers,
-                                events,
-                                proxy,
-                                (_, _, _) -> true)) {
+                                informers, null, controllers, events, proxy, (_, _, _) -> true)) {
             ingresses.start();
             informers.start();
             for (int i = 0; i < 2; i++) {

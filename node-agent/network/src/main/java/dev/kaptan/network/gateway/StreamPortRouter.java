@@ -72,7 +72,8 @@ final class StreamPortRouter implements StreamRouter {
             }
         }
         var claimed = new HashMap<List<String>, String>();
- for (var route : routes) { if (route.route().kind() == kind) {
+        for (var route : routes) {
+            if (route.route().kind() == kind) {
                 isolation.run(
                         route.route().object(),
                         () -> {
@@ -81,13 +82,22 @@ final class StreamPortRouter implements StreamRouter {
                                             route.route(), gateway, references)) {
                                 var byHost = rules.get(hosts.listener().id());
                                 if (byHost != null) {
-                                    route.route().claimsOn(hosts.listener()).forEach((name, since) -> {
-    var earliest = claimed.get(List.of(hosts.listener().id(), name));
-    if (earliest == null || since.compareTo(earliest) < 0) {
-        claimed.put(List.of(hosts.listener().id(), name), since);
-        byHost.put(name, route);
-    }
-});
+                                    route.route()
+                                            .claimsOn(hosts.listener())
+                                            .forEach((name, since) -> {
+                                                var earliest =
+                                                        claimed.get(
+                                                                List.of(
+                                                                        hosts.listener().id(),
+                                                                        name));
+                                                if (earliest == null
+                                                        || since.compareTo(earliest) < 0) {
+                                                    claimed.put(
+                                                            List.of(hosts.listener().id(), name),
+                                                            since);
+                                                    byHost.put(name, route);
+                                                }
+                                            });
                                 }
                             }
                         });

@@ -22,7 +22,9 @@ public interface BackendSelector {
         return (serviceBackend, tried) -> {
             var skipped = tried;
             var endpoint = choose(serviceBackend, skipped);
-            while (endpoint != null && !policies.allows(endpoint.address(), endpoint.port(), serviceBackend.chosenBy())) {
+            while (endpoint != null
+                    && !policies.allows(
+                            endpoint.address(), endpoint.port(), serviceBackend.chosenBy())) {
                 skipped = new ArrayList<>(skipped);
                 skipped.add(endpoint);
                 endpoint = choose(serviceBackend, skipped);

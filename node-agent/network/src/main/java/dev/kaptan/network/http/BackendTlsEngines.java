@@ -1,14 +1,12 @@
 package dev.kaptan.network.http;
 
 import dev.kaptan.service.tls.TlsContexts;
+
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
 
 /** Creates the TLS clients for backends. Thread-safe. */
 final class BackendTlsEngines {
@@ -60,6 +57,8 @@ final class BackendTlsEngines {
     }
 
     private static SSLContext context(@Nullable BackendTls tls) {
-        return tls == null ? TlsContexts.insecure() : TlsContexts.client(null, BackendTrustManager.of(tls));
+        return tls == null
+                ? TlsContexts.insecure()
+                : TlsContexts.client(null, BackendTrustManager.of(tls));
     }
 }

@@ -1,14 +1,11 @@
 package dev.kaptan.network.http;
 
 import dev.kaptan.service.tls.TlsContexts;
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -29,13 +26,13 @@ final class BackendTrustManager implements X509TrustManager {
         this.names = names;
     }
 
-    static BackendTrustManager of(BackendTls tls) { return new BackendTrustManager(TlsContexts.trustManager(tls.authorities().isEmpty() ? null : tls.authorities()),
+    static BackendTrustManager of(BackendTls tls) {
+        return new BackendTrustManager(
+                TlsContexts.trustManager(tls.authorities().isEmpty() ? null : tls.authorities()),
                 tls.subjectAltNames().isEmpty()
                         ? List.of(tls.serverName())
                         : tls.subjectAltNames());
     }
-
-    
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)

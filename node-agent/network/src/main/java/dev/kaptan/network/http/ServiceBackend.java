@@ -22,8 +22,16 @@ public record ServiceBackend(
         @Nullable String name,
         int number,
         boolean udp,
-        @Nullable Long preferred, String chosenBy) {
- public ServiceBackend(ObjectKey service, @Nullable String name, int number, boolean udp, @Nullable Long preferred) { this(service, name, number, udp, preferred, requireNonNullElse(service.namespace(), "")); }
+        @Nullable Long preferred,
+        String chosenBy) {
+    public ServiceBackend(
+            ObjectKey service,
+            @Nullable String name,
+            int number,
+            boolean udp,
+            @Nullable Long preferred) {
+        this(service, name, number, udp, preferred, requireNonNullElse(service.namespace(), ""));
+    }
 
     public ServiceBackend(ObjectKey service, @Nullable String name, int number) {
         this(service, name, number, false, null);
@@ -39,7 +47,8 @@ public record ServiceBackend(
     }
 
     public ServiceBackend preferring(@Nullable Long endpoint) {
-        return new ServiceBackend(service, name, number, udp, endpoint, chosenBy); }
+        return new ServiceBackend(service, name, number, udp, endpoint, chosenBy);
+    }
 
     /** Returns this backend for an object of a namespace that need not be the Service's. */
     public ServiceBackend onBehalfOf(String namespace) {

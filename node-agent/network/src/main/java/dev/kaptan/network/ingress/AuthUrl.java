@@ -86,7 +86,8 @@ record AuthUrl(
         return new AuthUrl(
                 host,
                 target,
-                new ServiceBackend(new ObjectKey(service.group(2), service.group(1)), null, port).onBehalfOf(ingress.getMetadata().getNamespace()),
+                new ServiceBackend(new ObjectKey(service.group(2), service.group(1)), null, port)
+                        .onBehalfOf(ingress.getMetadata().getNamespace()),
                 options);
     }
 

@@ -2,9 +2,9 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
-import dev.kaptan.client.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
@@ -43,12 +43,16 @@ record IngressHostOwnership(
 
     private record HostClaim(Ingress ingress, String host, String since) {}
 
- static IngressHostOwnership of(Collection<Ingress> ingresses) {
+    static IngressHostOwnership of(Collection<Ingress> ingresses) {
         var sorted = ingresses.stream().sorted(OLDEST_FIRST).toList();
         var namespaces = new HashMap<String, String>();
         var guests = new HashMap<String, Set<String>>();
         var exclusive = new HashSet<String>();
-        for (var claim : sorted.stream().flatMap(IngressHostOwnership::claims).sorted(Comparator.comparing(HostClaim::since)).toList()) {
+        for (var claim :
+                sorted.stream()
+                        .flatMap(IngressHostOwnership::claims)
+                        .sorted(Comparator.comparing(HostClaim::since))
+                        .toList()) {
             var host = claim.host();
             var namespace = claim.ingress().getMetadata().getNamespace();
             boolean owns = namespaces.computeIfAbsent(host, _ -> namespace).equals(namespace);

@@ -241,8 +241,9 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
      * connection from a client to the proxy.
      *
      * @param server the Pod's IP address in any spelling; one of the other family is allowed
- * @param namespace the namespace that chose the server, or empty
- */ public boolean allows(String server, int port, String namespace) {
+     * @param namespace the namespace that chose the server, or empty
+     */
+    public boolean allows(String server, int port, String namespace) {
         if (policies.store().size() == 0) {
             return true;
         }
@@ -259,7 +260,9 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
                             planner.admitsProxy(
                                     parsed == null
                                             ? server
-                                            : parsed.address().unmapped().toString(), port, namespace));
+                                            : parsed.address().unmapped().toString(),
+                                    port,
+                                    namespace));
         }
     }
 

@@ -300,23 +300,32 @@ final class PolicyPlanner {
      * Returns whether a Pod's ingress policies admit the host's HTTP proxy. An address that is not
      * a Pod's has no policies. The proxy itself is never isolated.
      *
-     * @param chosenBy the namespace that chose the server. Unless it is the Pod's own, the policies must also admit its Pods whatever their labels.
+     * @param chosenBy the namespace that chose the server. Unless it is the Pod's own, the policies
+     *     must also admit its Pods whatever their labels.
      */
     boolean admitsProxy(String server, int port, String chosenBy) {
         var pod = byAddress.get(server);
-        var isolating = pod == null ? List.<ParsedNetworkPolicy>of() : isolatingPolicies(TrafficDirection.INGRESS, pod);
+        var isolating =
+                pod == null
+                        ? List.<ParsedNetworkPolicy>of()
+                        : isolatingPolicies(TrafficDirection.INGRESS, pod);
         if (pod == null || isolating.isEmpty()) {
             return true;
         }
         var rules =
                 isolating.stream()
-                        .flatMap(each -> each.allowed().getOrDefault(TrafficDirection.INGRESS, List.of()).stream())
+                        .flatMap(each ->
+                                each
+                                        .allowed()
+                                        .getOrDefault(TrafficDirection.INGRESS, List.of())
+                                        .stream())
                         .filter(rule -> rule.hasPort(pod, "tcp", port))
                         .toList();
         // For an ipBlock, the server's own address stands for any address of the Pod network.
         var client = new PolicyPod(chosenBy, Map.of(), server, false, List.of());
         return rules.stream().anyMatch(this::hasProxyAsPeer)
                 && (chosenBy.equals(pod.namespace())
-                        || rules.stream().anyMatch(rule -> rule.hasPeer(server, client, labelsOf(client))));
+                        || rules.stream()
+                                .anyMatch(rule -> rule.hasPeer(server, client, labelsOf(client))));
     }
 }

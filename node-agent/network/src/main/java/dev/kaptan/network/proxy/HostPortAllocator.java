@@ -1,7 +1,5 @@
 package dev.kaptan.network.proxy;
 
-import java.util.function.Function;
-import java.util.Comparator;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -9,6 +7,7 @@ import dev.kaptan.plugin.cache.ObjectKey;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -78,7 +78,10 @@ final class HostPortAllocator {
      * @param claims of each of these Services
      * @param listening from {@link HostListeningPorts#read}
      */
-    Allocation allocate(SequencedMap<ObjectKey, HostProxyEndpoint> proxies, Function<ObjectKey, AddressClaims> claims, Set<String> listening) {
+    Allocation allocate(
+            SequencedMap<ObjectKey, HostProxyEndpoint> proxies,
+            Function<ObjectKey, AddressClaims> claims,
+            Set<String> listening) {
         var claimants = new HashMap<HostPort, List<ObjectKey>>();
         proxies.forEach((service, proxy) ->
                 portsOf(proxy)
@@ -93,8 +96,8 @@ final class HostPortAllocator {
             var reason = outsideUse(port, listening);
             if (reason == null) {
                 var key = AddressClaims.balancerPort(port.protocol(), port.number());
- services.sort(Comparator.comparing(service -> claims.apply(service).since(key)));
- var holder = holders.get(port);
+                services.sort(Comparator.comparing(service -> claims.apply(service).since(key)));
+                var holder = holders.get(port);
                 var winner =
                         holder != null && services.contains(holder) ? holder : services.getFirst();
                 next.put(port, winner);

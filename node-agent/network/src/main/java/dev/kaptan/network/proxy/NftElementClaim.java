@@ -60,7 +60,8 @@ public record NftElementClaim(
     }
 
     /** Returns a claim that is not older than the time. */
- NftElementClaim since(String time) { return precedence == Precedence.SHARED || time.compareTo(since) <= 0
+    NftElementClaim since(String time) {
+        return precedence == Precedence.SHARED || time.compareTo(since) <= 0
                 ? this
                 : new NftElementClaim(id, precedence, time, elements, structures);
     }

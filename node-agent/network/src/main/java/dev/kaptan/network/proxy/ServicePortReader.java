@@ -1,9 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import static java.util.Objects.requireNonNull;
-import java.util.HashMap;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.kaptan.network.proxy;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.helpers.net.IpFamily;

@@ -1,6 +1,7 @@
 package dev.kaptan.network.proxy;
 
 import dev.kaptan.helpers.net.AddressClaims;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +39,8 @@ final class ServiceRulePlanner {
                 .toList();
     }
 
-    private static Stream<NftElementClaim> of(ServicePortInfo port, AddressClaims times) { var portKey = AddressClaims.externalPort(port.protocol(), port.port());
+    private static Stream<NftElementClaim> of(ServicePortInfo port, AddressClaims times) {
+        var portKey = AddressClaims.externalPort(port.protocol(), port.port());
         var claims = new ArrayList<NftElementClaim>();
         port.clusterAddresses()
                 .forEach(address -> {
@@ -46,7 +48,13 @@ final class ServiceRulePlanner {
                     claims.add(ServiceFrontendPlanner.ofCluster(address, port));
                 });
         port.externalAddresses()
-                .forEach(address -> claims.add(ServiceFrontendPlanner.ofExternal(address, port).since(times.since(AddressClaims.externalIp(address), portKey))));
+                .forEach(address ->
+                        claims.add(
+                                ServiceFrontendPlanner.ofExternal(address, port)
+                                        .since(
+                                                times.since(
+                                                        AddressClaims.externalIp(address),
+                                                        portKey))));
         port.balancerAddresses()
                 .forEach(address -> claims.add(ServiceFrontendPlanner.ofBalancer(address, port)));
         if (port.nodePort() != 0) {

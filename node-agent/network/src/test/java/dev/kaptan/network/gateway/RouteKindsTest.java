@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.gateway.RouteKind;
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
 import dev.kaptan.network.http.IncomingRequest;
@@ -20,6 +19,7 @@ import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GRPCRoute;
@@ -352,7 +352,10 @@ class RouteKindsTest {
         tls("tls", "newer", "a.example");
         age(routes.getFirst().object(), routes.getLast().object(), claims);
 
-        var backend = streamPorts(RouteKind.TLS).get(1).route("a.example", InetAddress.getLoopbackAddress());
+        var backend =
+                streamPorts(RouteKind.TLS)
+                        .get(1)
+                        .route("a.example", InetAddress.getLoopbackAddress());
         assertThat(backend.service().name()).isEqualTo(expected);
     }
 
@@ -365,11 +368,19 @@ class RouteKindsTest {
     void theListenerSetThatClaimedAListenerFirstKeepsIt(String claims, String expected) {
         var listener = "{name: %s, port: 2, protocol: HTTP, hostname: %s.example}";
         var spec = "parentRef: {name: g}, listeners: [%s]";
-        sets.add(object(ListenerSet.class, spec.formatted(listener.formatted("older", "a") + ", " + listener.formatted("own", "own"))));
+        sets.add(
+                object(
+                        ListenerSet.class,
+                        spec.formatted(
+                                listener.formatted("older", "a")
+                                        + ", "
+                                        + listener.formatted("own", "own"))));
         sets.add(object(ListenerSet.class, spec.formatted(listener.formatted("newer", "a"))));
         age(sets.getFirst(), sets.getLast(), claims);
 
-        assertThat(gateway().served()).extracting(each -> each.listener().getName()).containsExactlyInAnyOrder("web", "own", expected);
+        assertThat(gateway().served())
+                .extracting(each -> each.listener().getName())
+                .containsExactlyInAnyOrder("web", "own", expected);
     }
 
     private static void age(HasMetadata older, HasMetadata newer, String claimsOfOlder) {

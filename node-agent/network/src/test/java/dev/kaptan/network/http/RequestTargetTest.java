@@ -43,9 +43,7 @@ class RequestTargetTest {
         backend = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::serve);
         var backendEndpoint = new BackendEndpoint("127.0.0.1", backend.getLocalPort());
-        proxy =
-                new HttpProxyServer(
-                        (serviceBackend, tried) -> backendEndpoint, (_, _, _) -> true);
+        proxy = new HttpProxyServer((serviceBackend, tried) -> backendEndpoint, (_, _, _) -> true);
         port = proxy.open(this::route, null);
     }
 

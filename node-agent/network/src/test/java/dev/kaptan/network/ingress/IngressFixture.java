@@ -3,7 +3,6 @@ package dev.kaptan.network.ingress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import java.util.Set;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -46,9 +46,9 @@ final class IngressFixture implements AutoCloseable {
     final Map<String, Headers> received = new ConcurrentHashMap<>();
 
     /** The namespaces that NetworkPolicies do not admit. */
- final Set<String> blocked = ConcurrentHashMap.newKeySet();
+    final Set<String> blocked = ConcurrentHashMap.newKeySet();
 
- final AtomicLong nanoTime = new AtomicLong();
+    final AtomicLong nanoTime = new AtomicLong();
 
     /** The random number, and the Pod that gets a request unless another is preferred. */
     volatile int chance;
@@ -62,7 +62,8 @@ final class IngressFixture implements AutoCloseable {
                     _ -> chance);
     private final Map<String, HttpServer> pods = new ConcurrentHashMap<>();
     private final HttpClient client = new HttpClient();
-    private final HttpProxyServer proxy = new HttpProxyServer(this::choose, (_, _, namespace) -> !blocked.contains(namespace));
+    private final HttpProxyServer proxy =
+            new HttpProxyServer(this::choose, (_, _, namespace) -> !blocked.contains(namespace));
     private volatile IngressRouter router = IngressRouter.NONE;
     final int port = proxy.open(request -> router.route(request, _ -> false), null);
 

@@ -64,7 +64,11 @@ class PolicyPlannerTest {
                 dropped += expected ? 0 : 1;
                 if (HERE.contains(packet.to())) {
                     var proxied = new Packet(PROXY, packet.to(), "TCP", packet.port());
-                    assertThat(book.admitsProxy(packet.to(), packet.port(), cluster.namespaceAt(packet.to())))
+                    assertThat(
+                                    book.admitsProxy(
+                                            packet.to(),
+                                            packet.port(),
+                                            cluster.namespaceAt(packet.to())))
                             .as("seed %d, step %d: %s", seed, step, proxied)
                             .isEqualTo(cluster.admitsProxy(proxied));
                 }
@@ -134,9 +138,12 @@ class PolicyPlannerTest {
                     false | {from: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}
                     false | {from: [{namespaceSelector: {}}], ports: [{port: 80}]}
                     """)
-    void aPolicySeesTheProxyAsAPodOfKubeSystem(boolean admitted, String rule) { admit(rule); assertThat(book.admitsProxy("10.0.1.1", 8080, "a")).isEqualTo(admitted); }
+    void aPolicySeesTheProxyAsAPodOfKubeSystem(boolean admitted, String rule) {
+        admit(rule);
+        assertThat(book.admitsProxy("10.0.1.1", 8080, "a")).isEqualTo(admitted);
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
@@ -169,7 +176,6 @@ class PolicyPlannerTest {
                 new PolicyPod("a", Map.of(), "10.0.1.1", false, List.of()));
         book.updatePolicy(
                 ObjectKey.of(policy), ParsedNetworkPolicy.of(policy, IpFamily.IPV4, _ -> {}));
-        
     }
 
     @Test

@@ -51,7 +51,12 @@ public record ReferenceCluster(
 
     /** Returns the namespace of the running Pod with an address, or an empty text. */
     String namespaceAt(String address) {
-        return pods.values().stream().map(ReferenceCluster::facts).filter(pod -> pod != null && pod.address().equals(address)).map(PolicyPod::namespace).findFirst().orElse("");
+        return pods.values().stream()
+                .map(ReferenceCluster::facts)
+                .filter(pod -> pod != null && pod.address().equals(address))
+                .map(PolicyPod::namespace)
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns whether the packet is delivered. */

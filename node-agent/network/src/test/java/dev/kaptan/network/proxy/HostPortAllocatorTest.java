@@ -32,12 +32,18 @@ class HostPortAllocatorTest {
 
     private String claimsOfOld = "";
 
- HostPortAllocatorTest() {
+    HostPortAllocatorTest() {
         proxies.put(OLD, new HostProxyEndpoint(Map.of(80, 1, 443, 2)));
     }
 
     private HostPortAllocator.Allocation allocate() {
-        return allocator.allocate(proxies, service -> service.equals(OLD) ? AddressClaims.of("1", claimsOfOld) : AddressClaims.of("2", null), listening);
+        return allocator.allocate(
+                proxies,
+                service ->
+                        service.equals(OLD)
+                                ? AddressClaims.of("1", claimsOfOld)
+                                : AddressClaims.of("2", null),
+                listening);
     }
 
     private List<Integer> portsOf(ObjectKey service) {

@@ -4,18 +4,14 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.tls.SystemAuthorities;
 import dev.kaptan.service.tls.TlsContexts;
-import dev.kaptan.service.httpclient.EnvironmentProxySelector;
-import dev.kaptan.service.tls.CaBundleSslContexts;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -55,7 +51,9 @@ record HttpDownloader(Map<String, String> environment, Duration stallTimeout) {
             throws IOException, InterruptedException {
         var proxies = new EnvironmentProxySelector(environment);
         var client =
-                proxies.client(TlsContexts.client(null, SystemAuthorities.trustManager(environment)))
+                proxies.client(
+                                TlsContexts.client(
+                                        null, SystemAuthorities.trustManager(environment)))
                         .build();
         try {
             var body = BodyHandlers.ofFile(file, CREATE, WRITE, TRUNCATE_EXISTING);
@@ -65,8 +63,6 @@ record HttpDownloader(Map<String, String> environment, Duration stallTimeout) {
             client.shutdownNow();
         }
     }
-
-    
 
     /** The client's own timeout ends with the headers. */
     private <T> T awaitWhileGrowing(Future<T> response, Path file)

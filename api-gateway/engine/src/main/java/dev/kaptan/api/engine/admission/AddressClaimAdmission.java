@@ -71,14 +71,16 @@ public final class AddressClaimAdmission implements MutatingAdmissionPlugin {
         var resource = registry.current().require(id.group(), id.version(), id.resource());
         return resource.cache().consistent().all(resource.prefix("")).stream()
                 .map(each -> each.tree())
-                .filter(each -> !Json.text(each, "metadata", "namespace").equals(request.namespace()))
+                .filter(each ->
+                        !Json.text(each, "metadata", "namespace").equals(request.namespace()))
                 .anyMatch(each -> !Collections.disjoint(own, claimsOf.apply(each)));
     }
 
     private static void annotate(ObjectNode object, String value) {
         var annotations = Json.objectAt(object, "metadata", "annotations");
         if (!value.isEmpty()) {
-            Json.ensureObject(object, "metadata", "annotations").put(AddressClaims.ANNOTATION, value);
+            Json.ensureObject(object, "metadata", "annotations")
+                    .put(AddressClaims.ANNOTATION, value);
         } else if (annotations != null
                 && annotations.remove(AddressClaims.ANNOTATION) != null
                 && annotations.isEmpty()) {
@@ -90,12 +92,19 @@ public final class AddressClaimAdmission implements MutatingAdmissionPlugin {
     private static @Nullable Function<JsonNode, Set<String>> claimsOf(
             AdmissionRequest.GroupVersionResource resource) {
         return switch (resource.group()) {
-            case "" -> resource.resource().equals("services") ? AddressClaimAdmission::ofService : null;
-            case "networking.k8s.io" -> resource.resource().equals("ingresses") ? AddressClaimAdmission::ofIngress : null;
+            case "" ->
+                    resource.resource().equals("services")
+                            ? AddressClaimAdmission::ofService
+                            : null;
+            case "networking.k8s.io" ->
+                    resource.resource().equals("ingresses")
+                            ? AddressClaimAdmission::ofIngress
+                            : null;
             case "gateway.networking.k8s.io" ->
                     switch (resource.resource()) {
                         case "listenersets" -> AddressClaimAdmission::ofListenerSet;
-                        case "tlsroutes", "tcproutes", "udproutes" -> AddressClaimAdmission::ofRoute;
+                        case "tlsroutes", "tcproutes", "udproutes" ->
+                                AddressClaimAdmission::ofRoute;
                         default -> null;
                     };
             default -> null;
@@ -104,8 +113,10 @@ public final class AddressClaimAdmission implements MutatingAdmissionPlugin {
 
     private static Set<String> ofIngress(JsonNode ingress) {
         var hosts = new HashSet<String>();
-        Json.objectsAt(ingress, "spec", "rules").forEach(rule -> hosts.add(Json.text(rule, "host")));
-        Json.objectsAt(ingress, "spec", "tls").forEach(tls -> hosts.addAll(Json.strings(tls.path("hosts"))));
+        Json.objectsAt(ingress, "spec", "rules")
+                .forEach(rule -> hosts.add(Json.text(rule, "host")));
+        Json.objectsAt(ingress, "spec", "tls")
+                .forEach(tls -> hosts.addAll(Json.strings(tls.path("hosts"))));
         hosts.remove("");
         var keys = new HashSet<String>();
         hosts.forEach(host -> keys.add(AddressClaims.host(host)));
@@ -132,7 +143,11 @@ public final class AddressClaimAdmission implements MutatingAdmissionPlugin {
     private static Set<String> ofListenerSet(JsonNode set) {
         var keys = new HashSet<>(Set.of(parent(set, Json.at(set, "spec", "parentRef"))));
         for (var listener : Json.objectsAt(set, "spec", "listeners")) {
-            keys.add(AddressClaims.listener(Json.text(listener, "protocol"), listener.path("port").asInt(0), Json.text(listener, "hostname")));
+            keys.add(
+                    AddressClaims.listener(
+                            Json.text(listener, "protocol"),
+                            listener.path("port").asInt(0),
+                            Json.text(listener, "hostname")));
         }
         return keys;
     }
@@ -140,9 +155,13 @@ public final class AddressClaimAdmission implements MutatingAdmissionPlugin {
     private static Set<String> ofRoute(JsonNode route) {
         var keys = new HashSet<String>();
         for (var reference : Json.objectsAt(route, "spec", "parentRefs")) {
-                var parent = parent(route, reference);
-                keys.add(parent);
-                keys.add(AddressClaims.section(parent, Json.text(reference, "sectionName"), reference.path("port").asInt(0)));
+            var parent = parent(route, reference);
+            keys.add(parent);
+            keys.add(
+                    AddressClaims.section(
+                            parent,
+                            Json.text(reference, "sectionName"),
+                            reference.path("port").asInt(0)));
         }
         var hosts = Json.strings(Json.at(route, "spec", "hostnames"));
         hosts.forEach(host -> keys.add(AddressClaims.host(host)));

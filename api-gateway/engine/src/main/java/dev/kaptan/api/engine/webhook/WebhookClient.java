@@ -144,10 +144,12 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
                 oldest.remove();
             }
             HttpClient created =
-                    ReconnectingHttpClient.forCalls(proxies(endpoint), CaBundleSslContexts.forServer(endpoint.serverName(), endpoint.caBundle()))
+                    ReconnectingHttpClient.forCalls(
+                                    proxies(endpoint),
+                                    CaBundleSslContexts.forServer(
+                                            endpoint.serverName(), endpoint.caBundle()))
                             .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
-                            
                             .build();
             clients.put(desired, created);
             return created;

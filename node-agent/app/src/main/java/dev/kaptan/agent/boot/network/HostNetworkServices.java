@@ -166,7 +166,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 HostProxyRegistry.of(families.stream().map(NetworkRulesGate::proxy).toList());
         NetworkPolicyCheck policyCheck =
                 (server, port, namespace) ->
-                        families.stream().allMatch(each -> each.allowsProxy(server, port, namespace));
+                        families.stream()
+                                .allMatch(each -> each.allowsProxy(server, port, namespace));
         var secrets =
                 view == null || !properties.readsSecrets()
                         ? null
