@@ -169,7 +169,11 @@ public final class ProbeManager implements Prober {
                     var times = ProbeSchedule.of(probe);
                     workers.put(kind, worker(kind, probe, times));
                     long period = times.period().toMillis();
-                    firstTicks.put(kind, kind == ProbeType.READINESS ? untilDelayEnd(times) : Duration.ofMillis(period - Math.floorMod(elapsed, period)));
+                    firstTicks.put(
+                            kind,
+                            kind == ProbeType.READINESS
+                                    ? untilFirstReadinessProbe()
+                                    : Duration.ofMillis(period - Math.floorMod(elapsed, period)));
                 }
             }
             workers.forEach((kind, worker) ->
@@ -194,7 +198,10 @@ public final class ProbeManager implements Prober {
                     timers);
         }
 
-        private Duration untilDelayEnd(ProbeSchedule times) {
+        private Duration untilFirstReadinessProbe() {
+            var times =
+                    ProbeSchedule.of(
+                            Objects.requireNonNull(ProbeType.READINESS.of(target.container())));
             var left = Duration.between(clock.instant(), startedAt.plus(times.initialDelay()));
             return left.isNegative() ? Duration.ZERO : left;
         }

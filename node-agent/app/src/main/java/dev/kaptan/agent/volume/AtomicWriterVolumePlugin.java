@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-
 /**
  * Base class for volumes whose files the agent writes from API objects. They are read-only for
  * containers.

@@ -12,8 +12,6 @@ import java.util.List;
  */
 public record ClusterDnsSettings(List<String> servers, String domain, List<String> nodeAddresses) {
 
-    
-
     public ClusterDnsSettings {
         servers = List.copyOf(servers);
         nodeAddresses = List.copyOf(nodeAddresses);

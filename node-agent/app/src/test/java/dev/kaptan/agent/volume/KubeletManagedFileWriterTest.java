@@ -48,7 +48,9 @@ class KubeletManagedFileWriterTest {
         new KubeletManagedFileWriter(
                         directories,
                         data.resolve("etc"),
-                        () -> new ClusterDnsSettings(List.of("10.96.0.10"), "cluster.local", List.of()))
+                        () ->
+                                new ClusterDnsSettings(
+                                        List.of("10.96.0.10"), "cluster.local", List.of()))
                 .write(pod, "sandbox", "web", List.of("10.244.0.2"));
 
         for (var file : files) {
@@ -66,7 +68,9 @@ class KubeletManagedFileWriterTest {
                 new KubeletManagedFileWriter(
                         directories,
                         data.resolve("etc"),
-                        () -> new ClusterDnsSettings(List.of(server.get()), "cluster.local", List.of()));
+                        () ->
+                                new ClusterDnsSettings(
+                                        List.of(server.get()), "cluster.local", List.of()));
         var pod = TestPods.pod("Always", TestPods.container("a"));
         var hosts = directories.hosts(TestPods.UID);
         var resolvConf = directories.resolvConf(TestPods.UID);

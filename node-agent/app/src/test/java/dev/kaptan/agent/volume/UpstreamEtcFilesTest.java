@@ -71,7 +71,9 @@ class UpstreamEtcFilesTest {
         var node = (String) upstreamCase.input().getOrDefault("resolv", NODE_RESOLV);
         var desired =
                 ResolvConf.of(
-                        upstreamCase.pod(), node, new ClusterDnsSettings(servers, "cluster.local", List.of()));
+                        upstreamCase.pod(),
+                        node,
+                        new ClusterDnsSettings(servers, "cluster.local", List.of()));
         var fitting = desired.truncated();
         assertThat(fitting.nameservers()).isEqualTo(upstreamCase.expectedMap().get("servers"));
         assertThat(fitting.searches()).isEqualTo(upstreamCase.expectedMap().get("searches"));
