@@ -172,7 +172,7 @@ public final class ProbeManager implements Prober {
                     firstTicks.put(
                             kind,
                             kind == ProbeType.READINESS
-                                    ? untilDelayEnd(times)
+                                    ? untilFirstReadinessProbe()
                                     : Duration.ofMillis(period - Math.floorMod(elapsed, period)));
                 }
             }
@@ -198,7 +198,10 @@ public final class ProbeManager implements Prober {
                     timers);
         }
 
-        private Duration untilDelayEnd(ProbeSchedule times) {
+        private Duration untilFirstReadinessProbe() {
+            var times =
+                    ProbeSchedule.of(
+                            Objects.requireNonNull(ProbeType.READINESS.of(target.container())));
             var left = Duration.between(clock.instant(), startedAt.plus(times.initialDelay()));
             return left.isNegative() ? Duration.ZERO : left;
         }
