@@ -3,6 +3,9 @@ package dev.kaptan.state.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 import com.google.protobuf.ByteString;
 
 import dev.kaptan.etcd.api.AuthDisableRequest;
@@ -70,8 +73,8 @@ class AuthApiTest {
         directory = folder;
         node = TestStateNode.start(directory);
         var auth = AuthGrpc.newBlockingStub(node.channel());
-        auth.userAdd(AuthUserAddRequest.newBuilder().setName("root").setPassword("r").build());
-        auth.userAdd(AuthUserAddRequest.newBuilder().setName("ann").setPassword("a").build());
+        auth.userAdd(user("root", "r"));
+        auth.userAdd(user("ann", "a"));
         auth.userGrantRole(grant("root", "root"));
         auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("reader").build());
         allow(auth, "reader", "a/", "a0", Permission.Type.READWRITE);
@@ -80,6 +83,12 @@ class AuthApiTest {
         auth.authEnable(AuthEnableRequest.getDefaultInstance());
         root = withToken(token("root", "r"));
         ann = withToken(token("ann", "a"));
+    }
+
+    /** Sends a hash of the lowest cost, because the server's takes 50 ms for each use. */
+    private static AuthUserAddRequest user(String name, String password) {
+        var hash = BCrypt.hashpw(password, BCrypt.gensalt(4)).getBytes(StandardCharsets.US_ASCII);
+        return AuthUserAddRequest.newBuilder().setName(name).setHashedPassword(Base64.getEncoder().encodeToString(hash)).build();
     }
 
     @AfterEach

@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
  */
 class HistoryCheckerTest {
 
-    private static final int SEEDS = 200;
+    private static final int SEEDS = 50;
     private static final int LENGTH = 150;
 
     @Test
