@@ -87,7 +87,9 @@ class CronJobPlannerTest {
     void noRunStartsTwiceAndThePlanConverges() {
         var schedules = List.of("* * * * *", "*/7 * * * *", "30 2 * * *", "@every 90m");
         var policies = List.of("Allow", "Forbid", "Replace");
-        for (int seed = 0; seed < 400; seed++) { var random = new SplittableRandom(seed); var cronJob = cronJob(any(schedules, random), any(policies, random), CREATED);
+        for (int seed = 0; seed < 400; seed++) {
+            var random = new SplittableRandom(seed);
+            var cronJob = cronJob(any(schedules, random), any(policies, random), CREATED);
             var jobs = new ArrayList<Job>();
             var runs = new HashSet<Instant>();
             var now = CREATED;

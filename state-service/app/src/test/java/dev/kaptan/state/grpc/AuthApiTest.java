@@ -3,9 +3,6 @@ package dev.kaptan.state.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import org.springframework.security.crypto.bcrypt.BCrypt;
 import com.google.protobuf.ByteString;
 
 import dev.kaptan.etcd.api.AuthDisableRequest;
@@ -57,8 +54,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 
 /** The user {@code ann} may read and write {@code a/}, and read {@code b/}. */
 class AuthApiTest {
@@ -88,7 +88,10 @@ class AuthApiTest {
     /** Sends a hash of the lowest cost, because the server's takes 50 ms for each use. */
     private static AuthUserAddRequest user(String name, String password) {
         var hash = BCrypt.hashpw(password, BCrypt.gensalt(4)).getBytes(StandardCharsets.US_ASCII);
-        return AuthUserAddRequest.newBuilder().setName(name).setHashedPassword(Base64.getEncoder().encodeToString(hash)).build();
+        return AuthUserAddRequest.newBuilder()
+                .setName(name)
+                .setHashedPassword(Base64.getEncoder().encodeToString(hash))
+                .build();
     }
 
     @AfterEach

@@ -321,12 +321,9 @@ final class PodTimeline {
 
     /** Removes the names and addresses of this run from a text. */
     String mask(String text) {
-        var masked =
-                ENGINE_MESSAGE
-                        .matcher(text)
-                        .replaceFirst("<engine>")
-                        .replace(name, "$name")
-                        .replace(Json.text(pod(), "metadata", "namespace"), "$ns");
+        var masked = ENGINE_MESSAGE.matcher(text).replaceFirst("<engine>").replace(name, "$name");
+        var namespace = Json.text(pod(), "metadata", "namespace"); // empty before the Pod exists
+        masked = namespace.isEmpty() ? masked : masked.replace(namespace, "$ns");
         return ADDRESS.matcher(UID.matcher(masked).replaceAll("<uid>")).replaceAll("<address>");
     }
 
