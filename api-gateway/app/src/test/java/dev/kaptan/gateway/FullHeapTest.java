@@ -43,6 +43,43 @@ class FullHeapTest {
             assertThat(create(gateway, LEASES, "{\"metadata\":{\"name\":\"a\"}}").statusCode())
                     .isEqualTo(201);
             assertThat(gateway.get(gateway.admin(), MAPS).statusCode()).isEqualTo(200);
+
+            assertThat(apply(gateway, MAPS + "/b", "v1", "ConfigMap", "")).isEqualTo(429);
+            var endpoints =
+                    gateway.request("/api/v1/namespaces/default/endpoints/b")
+                            .header("Content-Type", "application/json")
+                            .PUT(BodyPublishers.ofString("{\"metadata\":{\"name\":\"b\"}}"));
+            assertThat(
+                            gateway.admin()
+                                    .send(endpoints.build(), BodyHandlers.ofString())
+                                    .statusCode())
+                    .isEqualTo(429);
+
+            var large = "x".repeat(100_000);
+            var namespace = "/api/v1/namespaces/default";
+            assertThat(apply(gateway, namespace, "v1", "Namespace", "small")).isEqualTo(200);
+            assertThat(apply(gateway, namespace, "v1", "Namespace", large)).isEqualTo(429);
+            assertThat(apply(gateway, LEASES + "/b", "coordination.k8s.io/v1", "Lease", large))
+                    .isEqualTo(429);
+            assertThat(apply(gateway, LEASES + "/b", "coordination.k8s.io/v1", "Lease", ""))
+                    .isEqualTo(201);
         }
+    }
+
+    private static int apply(
+            TestGateway gateway, String path, String version, String kind, String annotation)
+            throws IOException, InterruptedException {
+        var object =
+                "{apiVersion: %s, kind: %s, metadata: {name: %s, annotations: {a: '%s'}}}"
+                        .formatted(
+                                version,
+                                kind,
+                                path.substring(path.lastIndexOf('/') + 1),
+                                annotation);
+        var request =
+                gateway.request(path + "?fieldManager=test")
+                        .header("Content-Type", "application/apply-patch+yaml")
+                        .method("PATCH", BodyPublishers.ofString("---\n" + object));
+        return gateway.admin().send(request.build(), BodyHandlers.ofString()).statusCode();
     }
 }

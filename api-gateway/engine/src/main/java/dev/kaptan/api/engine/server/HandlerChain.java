@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.rest.write.HeapPressureLimit;
 import dev.kaptan.api.engine.server.authentication.ImpersonationRequest;
 import dev.kaptan.api.engine.server.authentication.RequestAuthenticator;
 import dev.kaptan.api.engine.server.exchange.AuthenticatedUser;
@@ -17,7 +18,6 @@ import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.engine.server.exchange.ResponseSender;
 import dev.kaptan.api.engine.server.exchange.StatusWriter;
 import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
-import dev.kaptan.api.engine.server.flowcontrol.HeapPressureLimit;
 import dev.kaptan.api.engine.server.flowcontrol.PriorityAndFairness;
 import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.api.engine.storage.StoreException;
@@ -53,6 +53,7 @@ public final class HandlerChain implements AutoCloseable {
     private static final int REQUEST_HEAP_DIVISOR = 16;
 
     private static final int RESPONSE_HEAP_DIVISOR = 8;
+    private static final int GROWTH_HEAP_DIVISOR = 256;
 
     private final Supplier<ApiServer> engine;
     private final RequestMetrics metrics;
@@ -80,7 +81,7 @@ public final class HandlerChain implements AutoCloseable {
                         limits.concurrentRequests(),
                         limits.timeout().dividedBy(QUEUE_WAIT_DIVISOR),
                         metrics.meters());
-        heap = new HeapPressureLimit(limits.heapFull());
+        heap = new HeapPressureLimit(limits.heapFull(), heapBytes / GROWTH_HEAP_DIVISOR);
         requestMemory = new FairShareLimiter(heapBytes / REQUEST_HEAP_DIVISOR);
         responses =
                 new ResponseSender(
@@ -179,7 +180,7 @@ public final class HandlerChain implements AutoCloseable {
         /** Flow control, and the response with {@code ?pretty} and compression. */
         private void limit(Exchange exchange) throws IOException {
             try (var seat = flowControl.admit(exchange, engine.get().flowRules())) {
-                heap.check(exchange.context().info());
+
                 var response = decorate(exchange);
                 if (response instanceof ApiResponse.Document document) {
                     responses.send(document, exchange);
@@ -227,7 +228,9 @@ public final class HandlerChain implements AutoCloseable {
             return metrics.meters().scrape(request.accept());
         }
         var endpoint = ports.paths().get(path);
-        return endpoint == null ? server.serve(request) : endpoint.apply(exchange);
+        return endpoint == null
+                ? heap.serve(request.info(), () -> server.serve(request))
+                : endpoint.apply(exchange);
     }
 
     private static Authorizer withAuditAnnotations(Authorizer authorizer) {

@@ -246,6 +246,7 @@ final class WriteSteps {
         if (target.dryRun()) {
             return dryRun(pendingWrite);
         }
+        HeapPressureLimit.checkWrite(pendingWrite);
         long expected = old == null ? 0 : old.revision();
         return pendingWrite.finishesDeletion()
                 ? resource.delete(target.key(), object, expected)
