@@ -5,9 +5,12 @@ import dev.kaptan.agent.boot.network.HostPortChangeNotifier;
 import dev.kaptan.agent.boot.network.SharedHostNetwork;
 import dev.kaptan.agent.worker.PodNetworkRules;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.service.Cleanups;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.List;
@@ -20,6 +23,8 @@ import java.util.Objects;
  * @param shared where another agent of this process publishes them
  */
 record HostNetwork(@Nullable HostNetworkServices own, @Nullable SharedHostNetwork shared) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostNetwork.class);
 
     /** Starts the services if the settings give them to this agent. */
     static HostNetwork start(AgentContext context, ContainerRuntime runtime, Cleanups cleanups)
@@ -66,6 +71,22 @@ record HostNetwork(@Nullable HostNetworkServices own, @Nullable SharedHostNetwor
             return own.rulesFailure();
         }
         return shared == null ? null : shared.rulesFailure();
+    }
+
+    /**
+     * Binds the addresses of the sandboxes that an earlier agent has started, in the background.
+     * Their rules could otherwise not be restored after a firewall reload.
+     */
+    void adoptSandboxes(ContainerRuntime runtime) {
+        if (own != null || shared != null) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    runtime.sandboxes().forEach(sandbox -> rules().beginBinding(sandbox));
+                } catch (ContainerRuntimeException e) {
+                    LOG.debug("The sandboxes of an earlier agent cannot be listed", e);
+                }
+            });
+        }
     }
 
     /** Keeps the host ports of the node's Pods in the service proxy. */

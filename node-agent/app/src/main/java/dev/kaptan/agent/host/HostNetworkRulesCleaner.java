@@ -3,6 +3,7 @@ package dev.kaptan.agent.host;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
+import dev.kaptan.network.proxy.PodSourceGuard;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
@@ -70,6 +71,7 @@ public final class HostNetworkRulesCleaner {
             String podNetwork,
             List<String> serviceNetworks)
             throws IOException, InterruptedException {
+        PodSourceGuard.remove(host, table);
         for (var pods : IpPrefix.parseOnePerFamily(podNetwork)) {
             PodRouteController.remove(host, table, pods.toString());
             ServiceProxy.remove(

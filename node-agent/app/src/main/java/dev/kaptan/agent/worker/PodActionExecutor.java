@@ -13,6 +13,7 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.volume.VolumeException;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -245,6 +246,7 @@ public final class PodActionExecutor {
         view.relist();
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
         if (sandbox != null) {
+            network.get().beginBinding(sandbox);
             // Only now, so that a low CPU limit does not slow the sandbox's start.
             cgroups.beginLimiting(pod, sandbox);
             sandbox.ips().forEach(address -> network.get().admit(pod, address));
@@ -270,6 +272,7 @@ public final class PodActionExecutor {
             workerState.recordRestart(name, lastExit.finishedAt(), clock.instant());
         }
         try {
+            requireOwnAddresses(pod, name, sandbox);
             sandbox.ips().forEach(address -> requirePolicies(pod, name, address));
             for (var omission : host.writeManagedFiles(pod, sandbox)) {
                 events.warning(pod, null, "DNSConfigForming", omission);
@@ -288,6 +291,15 @@ public final class PodActionExecutor {
                     name,
                     new ContainerStartException("CreateContainerConfigError", why),
                     clock.instant());
+        }
+    }
+
+    private void requireOwnAddresses(Pod pod, String container, Sandbox sandbox) {
+        var failure = network.get().bindAddresses(sandbox);
+        if (failure != null) {
+            var message = "the node cannot restrict this Pod to its own addresses: " + failure;
+            events.warning(pod, container, NOT_ENFORCED, message);
+            throw new ContainerStartException(NOT_ENFORCED, message);
         }
     }
 

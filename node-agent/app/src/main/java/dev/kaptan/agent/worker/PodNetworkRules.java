@@ -1,5 +1,7 @@
 package dev.kaptan.agent.worker;
 
+import dev.kaptan.runtime.Sandbox;
+
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,11 @@ public interface PodNetworkRules {
     PodNetworkRules NONE =
             new PodNetworkRules() {
                 @Override
+                public @Nullable String bindAddresses(Sandbox sandbox) {
+                    return null;
+                }
+
+                @Override
                 public void admit(Pod pod, String address) {}
 
                 @Override
@@ -18,6 +25,17 @@ public interface PodNetworkRules {
                     return null;
                 }
             };
+
+    /**
+     * Ensures that a sandbox can send only from its own addresses. Called before each container
+     * starts.
+     *
+     * @return the reason for a failure, or null
+     */
+    @Nullable String bindAddresses(Sandbox sandbox);
+
+    /** Begins {@link #bindAddresses} in the background, so that it overlaps with other work. */
+    default void beginBinding(Sandbox sandbox) {}
 
     /** Installs the rules for a Pod that has an IP address but no containers yet. */
     void admit(Pod pod, String address);

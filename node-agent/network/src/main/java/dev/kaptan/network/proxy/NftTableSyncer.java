@@ -19,6 +19,7 @@ final class NftTableSyncer {
     private final Conntrack conntrack;
     private final DesiredNftRules desiredRules = new DesiredNftRules();
     private boolean written;
+    private volatile Runnable onRewrite = () -> {};
 
     NftTableSyncer(NftScriptWriter table, PrivilegedHostAccess host, Conntrack conntrack) {
         this.table = table;
@@ -34,6 +35,10 @@ final class NftTableSyncer {
     /** Returns the desired rules, which also record who won each competing claim. */
     DesiredNftRules desiredRules() {
         return desiredRules;
+    }
+
+    void onRewrite(Runnable action) {
+        onRewrite = action;
     }
 
     /** Makes the next {@link #write} replace the whole table. */
@@ -85,6 +90,7 @@ final class NftTableSyncer {
             host.runNft(table.replaceAll(everything, List.of()));
         }
         written = true;
+        onRewrite.run();
         deleteStaleFlows(everything);
     }
 

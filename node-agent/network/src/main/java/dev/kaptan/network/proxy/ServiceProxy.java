@@ -331,6 +331,11 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         return syncs.await(round, WRITE_WAIT_TIMEOUT) && rulesWritten;
     }
 
+    /** Sets what to run after each write of the whole table, as after a firewall reload. */
+    public void onRewrite(Runnable action) {
+        rules.onRewrite(action);
+    }
+
     /** Schedules a rewrite of the whole nftables table, after another program has removed it. */
     public void restore() {
         tableLost.set(true);

@@ -15,7 +15,8 @@ record InterHostNftTable(String name, String podNetwork) {
     /**
      * The table template. It preserves Pod source addresses between hosts by making the source NAT
      * decision before the container engine can masquerade. Packets marked by the service proxy are
-     * still masqueraded.
+     * still masqueraded. Nothing is forwarded to another host's VXLAN port, because masquerading
+     * would give it this host's address, which that host trusts.
      */
     private static final String TEXT =
             """
@@ -26,6 +27,10 @@ record InterHostNftTable(String name, String podNetwork) {
                 type filter hook prerouting priority mangle
                 ip daddr %2$s ip saddr @far_pods meta mark set meta mark or %5$s
                 ip daddr %2$s ip saddr @machines meta mark set meta mark or %5$s
+              }
+              chain to_tunnel_port {
+                type filter hook forward priority filter
+                udp dport %7$d ip daddr @machines ip saddr != @machines ct direction original drop
               }
               chain postrouting {
                 type nat hook postrouting priority srcnat - 1
@@ -45,17 +50,20 @@ record InterHostNftTable(String name, String podNetwork) {
             """;
 
     /**
-     * Accepts VXLAN packets only from cluster hosts, so that other senders cannot reach Pods. The
-     * VNI is at offset 12 from the start of the UDP header. The table has the family of the hosts'
-     * addresses.
+     * Accepts VXLAN packets only from cluster hosts, so that other senders cannot reach Pods. They
+     * must have been sent to this host's address and the VXLAN port, the only destination that
+     * hosts do not forward to. The VNI is at offset 12 from the start of the UDP header. The table
+     * has the family of the hosts' addresses.
      */
     private static final String TUNNEL_INPUT =
             """
-            table ip %s {
-              set peers { type ipv4_addr;%s }
+            table ip %1$s {
+              set peers { type ipv4_addr;%2$s }
               chain input {
                 type filter hook input priority filter
-                udp dport %d @th,96,24 %d ip saddr != @peers drop
+                udp dport %3$d @th,96,24 %4$d ip saddr != @peers drop
+                udp dport %3$d @th,96,24 %4$d ip daddr != %5$s drop
+                udp dport %3$d @th,96,24 %4$d ct status dnat drop
               }
             }
             """;
@@ -80,7 +88,8 @@ record InterHostNftTable(String name, String podNetwork) {
                         elements(routePlan.ranges()),
                         hosts(routePlan, family()),
                         NftSyntax.FROM_OTHER_NODE,
-                        tunnel == null ? "" : TUNNEL.formatted(tunnel.device()));
+                        tunnel == null ? "" : TUNNEL.formatted(tunnel.device()),
+                        VxlanTunnel.PORT);
         return remove()
                 + NftSyntax.translate(family(), routed)
                 + (tunnel == null ? "" : input(routePlan, tunnel));
@@ -91,7 +100,11 @@ record InterHostNftTable(String name, String podNetwork) {
         return NftSyntax.translate(
                 underlay,
                 TUNNEL_INPUT.formatted(
-                        name, hosts(routePlan, underlay), VxlanTunnel.PORT, tunnel.vni()));
+                        name,
+                        hosts(routePlan, underlay),
+                        VxlanTunnel.PORT,
+                        tunnel.vni(),
+                        tunnel.hostAddress()));
     }
 
     private static String hosts(PodRoutePlan routePlan, IpFamily family) {

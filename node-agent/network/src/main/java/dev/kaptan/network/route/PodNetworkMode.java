@@ -19,6 +19,9 @@ public enum PodNetworkMode {
      */
     VXLAN;
 
+    /** Linux's default VXLAN port, which flannel also uses. */
+    public static final int VXLAN_PORT = 8472;
+
     /**
      * The annotation that selects the mode; the default is {@link #AUTO}. It is set on the {@code
      * kube-system} namespace, which every host may read.

@@ -22,8 +22,7 @@ import java.util.List;
  */
 record VxlanTunnel(String device, int vni, String hostAddress, String source, int mtu) {
 
-    /** Linux's default VXLAN port, which flannel also uses. */
-    static final int PORT = 8472;
+    static final int PORT = PodNetworkMode.VXLAN_PORT;
 
     /** The size of the Ethernet, VXLAN and UDP headers added to each packet. */
     private static final int OVERHEAD = 30;

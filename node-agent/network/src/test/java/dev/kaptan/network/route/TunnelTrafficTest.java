@@ -288,7 +288,7 @@ class TunnelTrafficTest {
                         .formatted(
                                 second.range, String.join(" ", pretended.nextHop(second.address))));
         try (var socket = second.pod.call(() -> new DatagramSocket(PORT + 2))) {
-            assertThat(arrives(socket)).isFalse();
+            assertThat(arrives(router, socket)).isFalse();
             second.host.sh(
                     "nft flush chain %s %s input"
                             .formatted(
@@ -296,14 +296,56 @@ class TunnelTrafficTest {
                                     InterHostNftTable.forCluster(TABLE, pods.of(PODS)).name()));
             boolean arrived = false;
             for (int i = 0; i < 30 && !arrived; i++) {
-                arrived = arrives(socket);
+                arrived = arrives(router, socket);
             }
             assertThat(arrived).as("without the rule").isTrue();
         }
     }
 
-    private boolean arrives(DatagramSocket socket) throws Exception {
-        router.call(() -> {
+    /** Masquerading gives a Pod's datagram the address of a cluster member. */
+    @Test
+    void aPodCannotSendToTheTunnelOfAnotherHost() throws Exception {
+        if (pods != underlay) {
+            return; // a Pod reaches hosts only in its own family
+        }
+        connectHosts(PodNetworkMode.AUTO);
+        var pretended =
+                VxlanTunnel.of(
+                        "inner", pods.of(PODS), first.podAddress(), pods.of("10.211.7.0/24"), 1500);
+        first.pod.call(() -> {
+            var host = new DirectPrivilegedHostAccess();
+            for (var command :
+                    List.of(pretended.create(), pretended.address(), pretended.linkUp())) {
+                assertThat(host.run(command)).isTrue();
+            }
+            for (var command : pretended.entries(second.address)) {
+                assertThat(host.run(command)).isTrue();
+            }
+            return null;
+        });
+        first.pod.sh(
+                "ip route add %s %s"
+                        .formatted(
+                                second.range, String.join(" ", pretended.nextHop(second.address))));
+
+        try (var socket = second.pod.call(() -> new DatagramSocket(PORT + 2))) {
+            assertThat(arrives(first.pod, socket)).isFalse();
+
+            first.host.sh(
+                    "nft flush chain %s %s to_tunnel_port"
+                            .formatted(
+                                    pods.ipFamily().select("ip", "ip6"),
+                                    InterHostNftTable.forCluster(TABLE, pods.of(PODS)).name()));
+            boolean arrived = false;
+            for (int i = 0; i < 30 && !arrived; i++) {
+                arrived = arrives(first.pod, socket);
+            }
+            assertThat(arrived).as("without the rule").isTrue();
+        }
+    }
+
+    private boolean arrives(NamespaceHost sender, DatagramSocket socket) throws Exception {
+        sender.call(() -> {
             try (var own = new DatagramSocket()) {
                 var target = InetAddress.getByName(second.podAddress());
                 own.send(new DatagramPacket(new byte[1], 1, target, PORT + 2));

@@ -28,12 +28,14 @@ import dev.kaptan.network.proxy.NetlinkConntrack;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.NftTableProbe;
 import dev.kaptan.network.proxy.PodHostPort;
+import dev.kaptan.network.proxy.PodSourceGuard;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
 import dev.kaptan.network.proxy.ScriptConntrack;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -62,13 +64,20 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     /** The rules of each IP family. */
     private final List<NetworkRulesGate> families;
 
+    /** Null if another CNI plugin provides the Pod network. */
+    private final @Nullable PodSourceGuard sources;
+
     private final String dnsAddress;
 
     /** The components to close, in shutdown order. */
     private final List<AutoCloseable> closeables;
 
     private HostNetworkServices(
-            List<NetworkRulesGate> families, String dnsAddress, List<AutoCloseable> closeables) {
+            List<NetworkRulesGate> families,
+            @Nullable PodSourceGuard sources,
+            String dnsAddress,
+            List<AutoCloseable> closeables) {
+        this.sources = sources;
         this.families = families;
         this.dnsAddress = dnsAddress;
         this.closeables = closeables;
@@ -113,6 +122,15 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                     "NetworkPolicies are not enforced:"
                             + " kaptan.agent.service-proxy.kubeconfig is not set");
         }
+        var sources =
+                agent.builtInCni()
+                        ? new PodSourceGuard(
+                                host,
+                                properties.table(),
+                                IpPrefix.parseOnePerFamily(agent.clusterCidr())
+                                        .getFirst()
+                                        .toString())
+                        : null;
         var families = new ArrayList<NetworkRulesGate>();
         var syncers = new ArrayList<AutoCloseable>();
         for (var settings : proxySettings(properties, agent, dns.port())) {
@@ -136,6 +154,9 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             }
             if (!properties.allServices()) {
                 proxy.yieldServices();
+            }
+            if (sources != null) {
+                proxy.onRewrite(sources::restore);
             }
             proxy.start();
             var routes =
@@ -198,6 +219,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 Stream.of(gateways, ingresses, view, dns, rules, engine).filter(Objects::nonNull);
         return new HostNetworkServices(
                 List.copyOf(families),
+                sources,
                 properties.dnsAddress(),
                 Stream.concat(syncers.stream(), others).toList());
     }
@@ -341,6 +363,26 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 .filter(each -> each.proxy().family() == IpFamily.of(address))
                 .findFirst()
                 .orElse(null);
+    }
+
+    @Override
+    public @Nullable String bindAddresses(Sandbox sandbox) {
+        try {
+            if (sources != null) {
+                sources.bind(sandbox.id(), sandbox.ips());
+            }
+            return null;
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "the agent is stopping";
+        }
+    }
+
+    @Override
+    public void beginBinding(Sandbox sandbox) {
+        Thread.startVirtualThread(() -> bindAddresses(sandbox));
     }
 
     @Override
