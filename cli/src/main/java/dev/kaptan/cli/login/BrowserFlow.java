@@ -41,6 +41,7 @@ final class BrowserFlow {
         var flow = new BrowserFlow();
         var server = listen(port);
         server.createContext(PATH, flow::receive);
+        server.setExecutor(Thread::startVirtualThread); // a slow client must not block the browser
         server.start();
         try {
             return flow.authorize(

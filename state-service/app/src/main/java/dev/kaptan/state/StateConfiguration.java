@@ -1,7 +1,7 @@
 package dev.kaptan.state;
 
+import dev.kaptan.service.http.ConnectionLimits;
 import dev.kaptan.service.http.RequestThreadPools;
-import dev.kaptan.service.http.TcpKeepAlive;
 import dev.kaptan.service.metrics.ProcessMetrics;
 import dev.kaptan.state.node.StateNode;
 
@@ -26,12 +26,12 @@ class StateConfiguration {
                 properties, environment, false, meters::scrape, message -> {}, client -> {});
     }
 
-    /** Gives Jetty an unbounded thread pool and enables TCP keep-alive. */
+    /** Gives Jetty an unbounded thread pool and limits its connections. */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> unboundedServerCustomizer() {
         return factory -> {
             factory.setThreadPool(RequestThreadPools.unbounded("http"));
-            factory.addServerCustomizers(TcpKeepAlive::install);
+            factory.addServerCustomizers(ConnectionLimits::install);
         };
     }
 

@@ -2,8 +2,7 @@ package dev.kaptan.api.http;
 
 import dev.kaptan.service.http.CloseAllOnStopConnector;
 import dev.kaptan.service.http.CompleteChunkConnectionFactory;
-import dev.kaptan.service.http.SlowHeaderReaper;
-import dev.kaptan.service.http.TcpKeepAlive;
+import dev.kaptan.service.http.ConnectionLimits;
 
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http.UriCompliance;
@@ -57,9 +56,9 @@ final class Connectors {
                         new CompleteChunkConnectionFactory(http));
 
         connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
-        connector.addBean(new SlowHeaderReaper(connector, SlowHeaderReaper.READ_HEADER_TIMEOUT));
+
         server.addConnector(connector);
-        TcpKeepAlive.install(server);
+        ConnectionLimits.install(server);
         return connector;
     }
 

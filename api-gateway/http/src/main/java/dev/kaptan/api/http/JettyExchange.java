@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.WebSocketWriter;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.http.ClientDisconnectDetector;
+import dev.kaptan.service.http.ConnectionLimits;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpStatus;
@@ -127,6 +128,11 @@ public final class JettyExchange extends Exchange {
                         && tls.peerCertificates() != null
                 ? Arrays.asList(tls.peerCertificates())
                 : List.of();
+    }
+
+    @Override
+    protected void onAuthenticated() {
+        ConnectionLimits.markAuthenticated(request::getAttribute);
     }
 
     @Override

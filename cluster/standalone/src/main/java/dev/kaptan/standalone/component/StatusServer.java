@@ -1,8 +1,8 @@
 package dev.kaptan.standalone.component;
 
 import dev.kaptan.service.http.CloseAllOnStopConnector;
+import dev.kaptan.service.http.ConnectionLimits;
 import dev.kaptan.service.http.RequestThreadPools;
-import dev.kaptan.service.http.TcpKeepAlive;
 
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -31,7 +31,7 @@ final class StatusServer implements AutoCloseable {
         connector.setHost(address.getHostString());
         connector.setPort(address.getPort());
         server.addConnector(connector);
-        TcpKeepAlive.install(server);
+        ConnectionLimits.install(server);
         var context = new ServletContextHandler();
         context.addFilter(authorization, "/*", EnumSet.of(DispatcherType.REQUEST));
         context.addServlet(status, "/");

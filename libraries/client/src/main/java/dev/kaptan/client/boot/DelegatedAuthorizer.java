@@ -1,5 +1,7 @@
 package dev.kaptan.client.boot;
 
+import dev.kaptan.service.http.ConnectionLimits;
+
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
@@ -13,8 +15,12 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 /**
  * Delegates authentication and authorization to the API server with a TokenReview and a
@@ -27,8 +33,20 @@ public final class DelegatedAuthorizer {
     /** Limits the API server load that a client guessing tokens can cause. */
     private static final int MAX_CONCURRENT_REVIEWS = 8;
 
+    /**
+     * Requests wait in a queue that their address selects, and each queue gets only a part of the
+     * permits. So a client that guesses tokens delays others by a few reviews at most.
+     */
+    private static final int QUEUES = 64;
+
+    private static final long QUEUE_TIMEOUT_SECONDS = 10;
+
     private final KubernetesClient client;
-    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REVIEWS);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REVIEWS, true);
+    private final List<Semaphore> queues =
+            Stream.generate(() -> new Semaphore(MAX_CONCURRENT_REVIEWS / 2, true))
+                    .limit(QUEUES)
+                    .toList();
 
     public DelegatedAuthorizer(KubernetesClient client) {
         this.client = client;
@@ -47,9 +65,38 @@ public final class DelegatedAuthorizer {
         if (token == null) {
             return HttpServletResponse.SC_UNAUTHORIZED;
         }
-        if (!permits.tryAcquire()) {
-            return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
+        var queue = queues.get(Math.floorMod(request.getRemoteAddr().hashCode(), QUEUES));
+        int verdict =
+                withPermit(
+                        queue,
+                        () ->
+                                ConnectionLimits.isAbandoned(request::getAttribute)
+                                        ? HttpServletResponse.SC_SERVICE_UNAVAILABLE
+                                        : withPermit(permits, () -> review(token, attributes)));
+        if (verdict == HttpServletResponse.SC_OK) {
+            ConnectionLimits.markAuthenticated(request::getAttribute);
         }
+        return verdict;
+    }
+
+    private static int withPermit(Semaphore permits, IntSupplier verdict) {
+        try {
+            if (permits.tryAcquire(QUEUE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                try {
+                    return verdict.getAsInt();
+                } finally {
+                    permits.release();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
+    }
+
+    private int review(
+            String token,
+            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
         try {
             var user = authenticate(token);
             if (user == null) {
@@ -60,8 +107,6 @@ public final class DelegatedAuthorizer {
                     : HttpServletResponse.SC_FORBIDDEN;
         } catch (KubernetesClientException e) {
             return HttpServletResponse.SC_SERVICE_UNAVAILABLE;
-        } finally {
-            permits.release();
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.client.boot;
 
+import dev.kaptan.service.http.ConnectionLimits;
 import dev.kaptan.service.http.RequestThreadPools;
 import dev.kaptan.service.http.SniHostCheck;
-import dev.kaptan.service.http.TcpKeepAlive;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
@@ -31,13 +31,13 @@ import org.springframework.context.annotation.Configuration;
 public class WebServerConfiguration {
 
     /**
-     * Gives Jetty an unbounded thread pool, enables TCP keepalive and disables the SNI host check.
+     * Gives Jetty an unbounded thread pool, limits its connections and disables the SNI host check.
      */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> jettyCustomizer() {
         return factory -> {
             factory.setThreadPool(RequestThreadPools.unbounded("http"));
-            factory.addServerCustomizers(TcpKeepAlive::install, SniHostCheck::disable);
+            factory.addServerCustomizers(ConnectionLimits::install, SniHostCheck::disable);
         };
     }
 }

@@ -23,6 +23,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 
 /** Tests a ServiceAccount that may scrape metrics, one that may not, and an anonymous client. */
 class MetricsAuthConfigurationTest {
@@ -133,5 +136,22 @@ class MetricsAuthConfigurationTest {
         server.close();
         assertThat(metricsFor(token)).isEqualTo(503);
         assertThat(get("/healthz")).isEqualTo(200);
+    }
+
+    @Test
+    void everyRequestOfABurstOfWrongTokensGetsItsOwnVerdict() throws Exception {
+        var valid = token("monitoring", "scraper");
+        var requests = new ArrayList<Callable<Integer>>();
+        for (int i = 0; i < 40; i++) {
+            var token = i % 10 == 9 ? valid : "wrong" + i;
+            requests.add(() -> metricsFor(token));
+        }
+
+        try (var threads = Executors.newCachedThreadPool()) {
+            var statuses = threads.invokeAll(requests);
+            for (int i = 0; i < statuses.size(); i++) {
+                assertThat(statuses.get(i).get()).isEqualTo(i % 10 == 9 ? 200 : 401);
+            }
+        }
     }
 }

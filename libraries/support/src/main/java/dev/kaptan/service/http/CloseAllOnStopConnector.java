@@ -1,6 +1,8 @@
 package dev.kaptan.service.http;
 
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -9,6 +11,7 @@ import org.eclipse.jetty.util.IO;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +58,12 @@ public final class CloseAllOnStopConnector extends ServerConnector {
      */
     @Override
     protected void interruptAcceptors() {}
+
+    @Override
+    protected SocketChannelEndPoint newEndPoint(
+            SocketChannel channel, ManagedSelector selector, SelectionKey key) throws IOException {
+        return ConnectionLimits.newEndPoint(this, channel, selector, key);
+    }
 
     @Override
     protected void configure(Socket client) {

@@ -20,10 +20,10 @@ import java.util.concurrent.TimeoutException;
  * idle timeout is not enough, because an unauthenticated client can reset it with every byte.
  * Requests with complete headers have no time limit here.
  */
-public final class SlowHeaderReaper extends ConnectionReaper {
+final class SlowHeaderReaper extends ConnectionReaper {
 
     /** Upstream's {@code ReadHeaderTimeout}. */
-    public static final Duration READ_HEADER_TIMEOUT = Duration.ofSeconds(32);
+    static final Duration READ_HEADER_TIMEOUT = Duration.ofSeconds(32);
 
     private static final Logger log = LoggerFactory.getLogger(SlowHeaderReaper.class);
 
@@ -37,7 +37,7 @@ public final class SlowHeaderReaper extends ConnectionReaper {
     private final Duration timeout;
     private Map<EndPoint, IncompleteRequest> unfinished = new IdentityHashMap<>();
 
-    public SlowHeaderReaper(ServerConnector connector, Duration timeout) {
+    SlowHeaderReaper(ServerConnector connector, Duration timeout) {
         super(connector, timeout.dividedBy(4));
         this.timeout = timeout;
     }
@@ -67,7 +67,7 @@ public final class SlowHeaderReaper extends ConnectionReaper {
         unfinished = found;
     }
 
-    private static @Nullable Connection innermost(@Nullable Connection connection) {
+    static @Nullable Connection innermost(@Nullable Connection connection) {
         return connection instanceof SslConnection tls
                 ? tls.getSslEndPoint().getConnection()
                 : connection;

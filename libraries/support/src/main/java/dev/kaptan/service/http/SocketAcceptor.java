@@ -20,15 +20,24 @@ import java.util.function.Supplier;
 /** Listens on an address, and passes the connections to a Jetty connector. */
 public final class SocketAcceptor implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SocketAcceptor.class);
-    private static final int BACKLOG = 1024;
+    static final int BACKLOG = 1024;
 
     /** The delay after a failed accept. Prevents a busy loop when file descriptors run out. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(10);
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
     private final ServerSocketChannel channel;
 
-    private SocketAcceptor(ServerSocketChannel channel) {
+    private final Thread accepting;
+
+    private SocketAcceptor(
+            ServerSocketChannel channel, int port, Supplier<ServerConnector> connector) {
         this.channel = channel;
+        this.accepting =
+                BlockingIoThreads.builder()
+                        .name("accept-" + port)
+                        .unstarted(() -> accept(connector));
     }
 
     /**
@@ -45,10 +54,8 @@ public final class SocketAcceptor implements Closeable {
             channel.close();
             throw e;
         }
-        var acceptor = new SocketAcceptor(channel);
-        BlockingIoThreads.builder()
-                .name("accept-" + address.getPort())
-                .start(() -> acceptor.accept(connector));
+        var acceptor = new SocketAcceptor(channel, address.getPort(), connector);
+        acceptor.accepting.start();
         return acceptor;
     }
 
@@ -71,5 +78,10 @@ public final class SocketAcceptor implements Closeable {
     @Override
     public void close() {
         IO.close(channel);
+        try {
+            accepting.join(CLOSE_TIMEOUT); // the port stays open until accept() returns
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

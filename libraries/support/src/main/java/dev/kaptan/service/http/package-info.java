@@ -1,4 +1,4 @@
-/** Protects Jetty servers from slow, silent and disconnected clients. */
+/** Protects servers from slow, silent, numerous and disconnected clients. */
 @NullMarked
 package dev.kaptan.service.http;
 

@@ -21,8 +21,8 @@ class TcpKeepAliveTest {
     @Test
     void theKernelProbesAnAcceptedConnectionWithinAMinute() throws Exception {
         var server = new Server(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        ConnectionLimits.install(server);
         var connector = (ServerConnector) server.getConnectors()[0];
-        TcpKeepAlive.install(server);
         var accepted = new CompletableFuture<SocketChannel>();
         connector.addBean(
                 new Connection.Listener() {

@@ -1,10 +1,9 @@
 package dev.kaptan.network.http;
 
-import com.sun.management.UnixOperatingSystemMXBean;
+import dev.kaptan.service.http.ConnectionBudget;
 
 import io.netty.channel.Channel;
 
-import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -24,28 +23,33 @@ final class ChannelBudget {
     static final ChannelBudget PROCESS =
             new ChannelBudget(
                     Math.min(
-                            fileLimit() / 4 * 3,
+                            ConnectionBudget.fileLimit() / 4 * 3,
                             Runtime.getRuntime().maxMemory() / HEAP_BYTES_EACH));
 
     private final long limit;
     private final AtomicLong open = new AtomicLong();
+    private final AtomicLong flows = new AtomicLong();
 
     ChannelBudget(long limit) {
         this.limit = limit;
-    }
-
-    private static long fileLimit() {
-        return ManagementFactory.getOperatingSystemMXBean()
-                                instanceof UnixOperatingSystemMXBean unix
-                        && unix.getMaxFileDescriptorCount() > 0
-                ? unix.getMaxFileDescriptorCount()
-                : Long.MAX_VALUE;
     }
 
     /** Counts a channel until it closes. */
     void track(Channel channel) {
         open.incrementAndGet();
         ProxyChannels.whenDone(channel.closeFuture(), open::decrementAndGet);
+    }
+
+    /** Counts the socket of a UDP flow until it closes. */
+    void trackFlow(Channel socket) {
+        track(socket);
+        flows.incrementAndGet();
+        ProxyChannels.whenDone(socket.closeFuture(), flows::decrementAndGet);
+    }
+
+    /** A datagram is enough to open a flow, so all flows together get only a quarter. */
+    boolean admitsFlow() {
+        return flows.get() < limit / 4;
     }
 
     /** Returns whether idle clients must make room for new ones. */

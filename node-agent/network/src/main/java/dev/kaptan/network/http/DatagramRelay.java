@@ -1,5 +1,10 @@
 package dev.kaptan.network.http;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.kaptan.network.route.PodNetworkMode;
+
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -19,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.net.InetSocketAddress;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -32,8 +38,11 @@ final class DatagramRelay extends SimpleChannelInboundHandler<DatagramPacket> {
     private static final Logger LOG = LoggerFactory.getLogger(DatagramRelay.class);
     private static final int MAX_DATAGRAM_BYTES = 65_535;
 
-    /** The limit on flows. The least recently used one makes way for a new one. */
+    /** The limit on flows. Above it, or above the budget for flows, a new one replaces another. */
     private static final int MAX_FLOWS = 1024;
+
+    /** The flows that a socket may have even if other sockets have used up the budget for flows. */
+    private static final int MIN_FLOWS = 4;
 
     /** Linux's {@code nf_conntrack_udp_timeout_stream}. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(120);
@@ -81,13 +90,28 @@ final class DatagramRelay extends SimpleChannelInboundHandler<DatagramPacket> {
         if (backend == null || endpoint == null || !context.budget().admits(endpoint)) {
             return null;
         }
-        if (flows.size() >= MAX_FLOWS) {
-            flows.firstEntry().getValue().close();
+        if (endpoint.port() == PodNetworkMode.VXLAN_PORT) {
+            return null; // other hosts would take the datagrams for this host's tunnel traffic
+        }
+        if (flows.size() >= (context.budget().admitsFlow() ? MAX_FLOWS : MIN_FLOWS)) {
+            closeFlowOfBusiestClient();
         }
         var flow = new Flow(client, backend, endpoint);
         flows.put(client, flow);
         sweeper.ringWithin(SWEEP_NANOS);
         return flow;
+    }
+
+    /** Closes the least recently used flow of the address that has the most. */
+    private void closeFlowOfBusiestClient() {
+        var counts =
+                flows.keySet().stream()
+                        .collect(groupingBy(InetSocketAddress::getAddress, counting()));
+        Long most = Collections.max(counts.values());
+        flows.values().stream()
+                .filter(flow -> most.equals(counts.get(flow.client.getAddress())))
+                .findFirst()
+                .ifPresent(Flow::close);
     }
 
     /** UDP has no end, so a flow would otherwise stay with a Pod or a route that is gone. */
@@ -139,7 +163,7 @@ final class DatagramRelay extends SimpleChannelInboundHandler<DatagramPacket> {
                     connected,
                     () -> {
                         if (connected.isSuccess()) {
-                            context.budget().track(connected.channel());
+                            context.budget().trackFlow(connected.channel());
                         }
                     });
         }

@@ -52,11 +52,13 @@ final class WaitingClients {
             return false;
         }
         ProxyChannels.whenDone(connection.closeFuture(), () -> remove(connection));
+        connection.pipeline().addFirst(new RequestHeadMeter(connection));
         add(unproven, connection, FIRST_REQUEST_NANOS);
         return true;
     }
 
     void awaitNextRequest(Channel connection) {
+        RequestHeadMeter.setBusy(connection, false);
         add(keptAlive, connection, NEXT_REQUEST_NANOS);
     }
 
@@ -66,6 +68,7 @@ final class WaitingClients {
     }
 
     void remove(Channel connection) {
+        RequestHeadMeter.setBusy(connection, true);
         if (keptAlive.remove(connection) == null) {
             unproven.remove(connection);
         }

@@ -275,6 +275,28 @@ class StreamRelayTest {
         }
     }
 
+    @Test
+    void udpFlowsLeaveCapacityForConnectionsAndForOtherClientsFlows() throws Exception {
+        int proxy =
+                server.openUdp(
+                        (_, _) -> new ServiceBackend(BACKEND.service(), null, 53, true, null));
+        try (var echo = udpEcho("pod");
+                var steady = udpClient(proxy)) {
+            udpPod = echo.getLocalPort();
+            var flow = call(steady, "a");
+            for (int i = 0; i < BUDGET + 50; i++) {
+                try (var client = new DatagramSocket(0, InetAddress.getByName("127.0.0.2"))) {
+                    client.connect(LOOPBACK, proxy);
+                    client.setSoTimeout(20_000);
+                    call(client, "b");
+                }
+            }
+
+            assertThat(call(steady, "a")).isEqualTo(flow);
+            assertThat(exchange(records(hello("a.example"), 16_000))).isNotEmpty();
+        }
+    }
+
     private byte[] exchange(byte[] sent) throws IOException {
         try (var client = new Socket(LOOPBACK, port)) {
             client.getOutputStream().write(sent);

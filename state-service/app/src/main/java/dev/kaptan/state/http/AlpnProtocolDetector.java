@@ -27,6 +27,7 @@ final class AlpnProtocolDetector extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        routes.count(context.channel());
         var handler = tls.newHandler(context.alloc(), executor);
         context.pipeline().addBefore(context.name(), null, handler);
     }

@@ -31,6 +31,7 @@ final class PlaintextProtocolDetector extends ByteToMessageDecoder {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        routes.count(context.channel());
         deadline =
                 context.executor()
                         .schedule(() -> context.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -1,8 +1,11 @@
 package dev.kaptan.state.http;
 
+import dev.kaptan.service.http.ConnectionBudget;
+
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
@@ -24,6 +27,22 @@ record ProtocolPipelineConfigurer(
     static final int MAX_LINE_BYTES = 4096;
     static final int MAX_HEADER_BYTES = 8192;
     static final int MAX_BODY_BYTES = 4096;
+
+    /** Counts a new connection against the budget, which closes it unless it has reached gRPC. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing can be done if closing fails
+    void count(Channel channel) {
+        var account =
+                ConnectionBudget.PROCESS.open(
+                        channel.localAddress(),
+                        channel.remoteAddress(),
+                        ConnectionBudget.CONNECTION_BYTES,
+                        () -> {
+                            if (channel.pipeline().context(grpc) == null) {
+                                channel.close();
+                            }
+                        });
+        channel.closeFuture().addListener(_ -> account.close());
+    }
 
     /**
      * Installs gRPC's HTTP/2 handler as grpc-netty does, plus a frame listener that intercepts

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.service.http.ConnectionLimits;
 import dev.kaptan.service.http.SecondaryAddressListener;
 
 import org.eclipse.jetty.server.ServerConnector;
@@ -23,6 +24,7 @@ public class KubeletApiConfiguration {
             factory.setPort(properties.listenPort());
             factory.setAddress(KubeletPort.address(properties));
             factory.addServerCustomizers(
+                    ConnectionLimits::install,
                     server -> configure((ServerConnector) server.getConnectors()[0], properties));
         };
     }

@@ -2,6 +2,7 @@ package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.client.boot.DelegatedAuthorizer;
 import dev.kaptan.service.certificate.CertificateSubject;
+import dev.kaptan.service.http.ConnectionLimits;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -42,6 +43,7 @@ final class KubeletAuthFilter extends HttpFilter {
         var client = commonName(request);
         var permission = KubeletPermission.of(request.getMethod(), request.getRequestURI());
         if (isAllowed(client)) {
+            ConnectionLimits.markAuthenticated(request::getAttribute);
             chain.doFilter(request, response);
         } else if (client == null) {
             int verdict = authorizeToken(request, permission);

@@ -2,9 +2,9 @@ package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.RetryingSocketBinder;
+import dev.kaptan.service.http.ConnectionLimits;
 import dev.kaptan.service.http.RequestThreadPools;
 import dev.kaptan.service.http.SocketAcceptor;
-import dev.kaptan.service.http.TcpKeepAlive;
 import dev.kaptan.service.http.UnboundConnector;
 
 import jakarta.servlet.DispatcherType;
@@ -90,7 +90,7 @@ public final class LazyKubeletServer implements AutoCloseable {
         var server = new Server(RequestThreadPools.unbounded("http"));
         var unbound = new UnboundConnector(server, KubeletPort.protocols(sources.properties.tls()));
         server.addConnector(unbound);
-        TcpKeepAlive.install(server);
+        ConnectionLimits.install(server);
         var context = new ServletContextHandler();
         context.addFilter(sources.authFilter(), "/*", EnumSet.of(DispatcherType.REQUEST));
         var api = new ServletHolder(new KubeletServlet(sources));

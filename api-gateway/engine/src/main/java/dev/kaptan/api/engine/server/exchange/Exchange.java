@@ -125,7 +125,13 @@ public abstract class Exchange {
 
     public final void setUser(AuthenticatedUser user) {
         this.user = user;
+        if (!user.user().name().equals(User.ANONYMOUS)) {
+            onAuthenticated();
+        }
     }
+
+    /** Lets the transport lift its limits for clients without credentials. */
+    protected void onAuthenticated() {}
 
     public final String auditId() {
         return auditId;
