@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.cli.cluster.UpstreamProcess;
 import dev.kaptan.cli.it.LaunchedCluster;
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -271,14 +273,17 @@ class ExploreIT {
                 .contains("floods the API server");
     }
 
-    @Test
-    void terminatingTheCommandLeavesNoProcess() throws IOException {
-        var script = markedProcess() + " & sleep 1; kill $PPID; wait";
+    @ParameterizedTest
+    @ValueSource(ints = {15, 9})
+    void aSignalToTheCommandLeavesNoProcess(int signal) throws IOException {
+        var script =
+                "(setsid %1$s &); %1$s & sleep 1; kill -%2$d $PPID; wait"
+                        .formatted(markedProcess(), signal);
 
         var result = launcher("--timeout=1m", "sh", "-c", script).run(TIMEOUT);
 
-        assertThat(result.exitCode()).isEqualTo(143);
-        assertThat(markedProcesses()).isEmpty();
+        assertThat(result.exitCode()).isEqualTo(128 + signal);
+        Polling.await("the end of the operator", TIMEOUT).until(() -> markedProcesses().isEmpty());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.kaptan.exploration.process;
 
+import dev.kaptan.service.GuardedProcess;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,7 +19,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class ProcessTree {
 
-    private static final String MARKER = "KAPTAN_EXPLORE_PROCESS";
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(200);
     private static final Duration CPU_SAMPLE_INTERVAL = Duration.ofMillis(60);
@@ -27,7 +27,7 @@ final class ProcessTree {
     /** A tree that uses less of one CPU than one part in this many is idle. */
     private static final int BUSY_DIVISOR = 4;
 
-    private final String id = UUID.randomUUID().toString();
+    private final GuardedProcess guarded;
     private final Process process;
     private final Thread reader;
     private final Set<ProcessHandle> members = new HashSet<>();
@@ -38,8 +38,8 @@ final class ProcessTree {
     private boolean killed;
 
     ProcessTree(ProcessBuilder command, OutputTail output) throws IOException {
-        command.environment().put(MARKER, id);
-        process = command.redirectErrorStream(true).start();
+        guarded = GuardedProcess.start(command.redirectErrorStream(true));
+        process = guarded.process();
         process.getOutputStream().close();
         members.add(process.toHandle());
         reader =
@@ -96,15 +96,16 @@ final class ProcessTree {
             ProcessHandle.allProcesses().filter(this::isMarked).forEach(members::add);
             members.removeIf(each -> !isRunning(each));
             if (members.isEmpty()) {
-                return;
+                break;
             }
             members.forEach(ProcessHandle::destroyForcibly);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
         }
+        guarded.close();
     }
 
     private boolean isMarked(ProcessHandle other) {
-        return procFile(other, "environ").contains(MARKER + "=" + id);
+        return procFile(other, "environ").contains(guarded.marker());
     }
 
     /** An orphan stays a zombie in a container without an init. Its ports are free by then. */

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.service.GuardedProcess;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,13 +47,14 @@ public final class ExternalPrograms {
 
     /**
      * Runs a command on this process's terminal and returns its exit code. If this process is
-     * terminated, it terminates the command and waits for it.
+     * terminated, it terminates the command and waits for it; if it is killed, so is the command.
      */
     public static int runInteractively(ProcessBuilder command)
             throws IOException, InterruptedException {
-        var process = command.inheritIO().start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(process)));
-        return process.waitFor();
+        try (var child = GuardedProcess.start(command.inheritIO())) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(child.process())));
+            return child.process().waitFor();
+        }
     }
 
     /**
