@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +27,13 @@ import java.util.stream.Stream;
  * @param timeout how long to wait for the next Pod to be removed, in addition to the Pods'
  *     termination grace period
  * @param progress receives messages for the user
+ * @param dataOnDisk returns a message if the nodes have data that the API may not show
  */
-public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<String> progress) {
+public record NodeDrainer(
+        KubernetesClient client,
+        Duration timeout,
+        Consumer<String> progress,
+        Supplier<Optional<String>> dataOnDisk) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final String MIRROR_POD = "kubernetes.io/config.mirror";
@@ -77,7 +83,7 @@ public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<St
         return true;
     }
 
-    /** Returns a message if removing the nodes would lose a Pod or a volume's data. */
+    /** Returns a message if removing the nodes would lose a Pod or data. */
     private Optional<String> findBlocker(List<String> nodes) {
         var volumes =
                 client.persistentVolumes().list().getItems().stream()
@@ -93,7 +99,7 @@ public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<St
                         .map(pod ->
                                 "no controller would re-create Pod %s; delete it first"
                                         .formatted(name(pod)));
-        return Stream.concat(volumes, pods).findFirst();
+        return Stream.concat(volumes, pods).findFirst().or(dataOnDisk);
     }
 
     private static boolean isOnlyOn(PersistentVolume volume, List<String> nodes) {

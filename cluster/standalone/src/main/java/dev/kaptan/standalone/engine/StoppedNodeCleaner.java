@@ -17,7 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Stops or removes the containers, and removes the files, that the Pods of a stopped node left
@@ -26,6 +29,14 @@ import java.util.Set;
 public record StoppedNodeCleaner(Path dataDirectory, String node) {
 
     private static final Duration GRACE = Duration.ofSeconds(2);
+
+    /** The subdirectories of a node whose contents nothing would re-create. */
+    private static final Map<String, String> USER_DATA =
+            Map.of(
+                    "volumes", "the volume",
+                    "snapshots", "the VolumeSnapshot",
+                    "manifests", "the static Pod manifest",
+                    "seccomp", "the seccomp profile");
 
     private Path directory() {
         return new DataDirectoryLayout(dataDirectory).nodeDirectories().resolve(node);
@@ -103,6 +114,24 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
             System.err.println(
                     "kaptan: failed to remove the containers of " + node + ": " + e.getMessage());
         }
+    }
+
+    /**
+     * Returns a message if {@link #deleteFiles} would delete a user's data. It reads the disk,
+     * because retained data outlives its API objects.
+     */
+    public Optional<String> findUserData() throws IOException {
+        for (var kind : new TreeMap<>(USER_DATA).entrySet()) {
+            var parent = directory().resolve(kind.getKey());
+            for (var name : DataDirectoryLayout.children(parent)) {
+                if (!name.startsWith(".")) { // such as an unfinished copy
+                    return Optional.of(
+                            "%s in %s would be lost; delete it first"
+                                    .formatted(kind.getValue(), parent.resolve(name)));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /**

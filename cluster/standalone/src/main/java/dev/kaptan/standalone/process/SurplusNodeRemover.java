@@ -5,6 +5,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.drain.NodeDrainer;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -44,15 +45,39 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
         return new NodeDrainer(
                         client,
                         DRAIN_TIMEOUT,
-                        new StartupProgressReporter(options.dataDirectory())::report)
+                        new StartupProgressReporter(options.dataDirectory())::report,
+                        this::findUserData)
                 .drain(nodes)
                 .map(reason ->
                         "kaptan: cannot remove %s: %s%n"
                                 .formatted(String.join(", ", nodes), reason));
     }
 
-    /** Removes the nodes' containers and files. The cluster must be stopped. */
+    private Optional<String> findUserData() {
+        try {
+            for (var node : nodes) {
+                var found = new StoppedNodeCleaner(options.dataDirectory(), node).findUserData();
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(FileErrors.message(e));
+        }
+    }
+
+    /**
+     * Removes the nodes' containers and files. The cluster must be stopped.
+     *
+     * @throws IOException if a node has received data since the drain
+     */
     public void removeFromHost() throws IOException {
+        var data = findUserData();
+        if (data.isPresent()) {
+            throw new IOException(
+                    "cannot remove %s: %s".formatted(String.join(", ", nodes), data.get()));
+        }
         for (var node : nodes) {
             var containers = new StoppedNodeCleaner(options.dataDirectory(), node);
             containers.removeFrom(options.engine());

@@ -10,8 +10,14 @@ import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +45,24 @@ class StoppedNodeCleanerTest {
         assertThat(runtime.sandboxes())
                 .extracting(each -> each.pod().uid())
                 .containsExactly("foreign");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "volumes/pvc-1,true",
+        "snapshots/snapshot-1,true",
+        "manifests/web.yaml,true",
+        "seccomp/strict.json,true",
+        "snapshots/.unfinished,false",
+        "pods/uid,false"
+    })
+    void findsTheDataThatNothingWouldRecreate(String entry, boolean isData, @TempDir Path data)
+            throws IOException {
+        Files.createDirectories(data.resolve("nodes/node-2").resolve(entry));
+
+        assertThat(new StoppedNodeCleaner(data, "node-2").findUserData().isPresent())
+                .isEqualTo(isData);
+        assertThat(new StoppedNodeCleaner(data, "node-3").findUserData()).isEmpty();
     }
 
     private static SandboxSpec sandbox(String uid) {
