@@ -217,11 +217,16 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns whether each node has its own network stack (ADR 103). Other hosts could not reach
-     * such nodes, and Docker cannot run them.
+     * Returns whether each node can have its own network stack (ADR 103). Other hosts could not
+     * reach such nodes, and Docker cannot run them.
      */
-    public boolean hasSeparateNodes() {
+    public boolean allowsSeparateNodes() {
         return nodes > 1 && advertiseAddress == null && engine instanceof NodeEngine.Embedded;
+    }
+
+    /** Returns whether each node has its own network stack, after {@link NodeNetwork#claim}. */
+    public boolean hasSeparateNodes() {
+        return allowsSeparateNodes() && nodeNetwork().range() != null;
     }
 
     /** Returns whether a node's agent is a process in the node's own network namespace. */
@@ -235,7 +240,7 @@ public record ClusterOptions(
 
     /**
      * Returns the CIDRs of the bridge that has the nodes' addresses, with a comma between those of
-     * two families. Separate nodes have one only after {@link NodeNetwork#claim}.
+     * two families.
      */
     public String nodeRanges() {
         return services.family()
