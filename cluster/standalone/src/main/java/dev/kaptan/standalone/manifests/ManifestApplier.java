@@ -76,6 +76,7 @@ final class ManifestApplier {
     /**
      * Applies the objects of the changed files, and prunes objects that are no longer in any file.
      *
+     * @param node as in {@link ManifestInventory}
      * @param files all manifest files
      * @param changed the files to apply
      * @throws KubernetesClientException if the API server does not respond
@@ -83,6 +84,7 @@ final class ManifestApplier {
     static Result of(
             KubernetesClient client,
             ManifestDirectory manifestDirectory,
+            @Nullable String node,
             Collection<String> files,
             Collection<String> changed) {
         var manifestApplier = new ManifestApplier(client, manifestDirectory);
@@ -91,7 +93,7 @@ final class ManifestApplier {
                 manifestApplier.unreadable.add(file);
             }
         });
-        manifestApplier.run(changed);
+        manifestApplier.run(new ManifestInventory(client, node), changed);
         return new Result(manifestApplier.desired.size(), manifestApplier.problems);
     }
 
@@ -130,10 +132,12 @@ final class ManifestApplier {
      * Applies and prunes objects. Records them in the inventory first, so that they can still be
      * pruned after a crash.
      */
-    private void run(Collection<String> changed) {
-        var inventory = new ManifestInventory(client);
-        var before = inventory.read();
-        var obsolete = AppliedObjectRef.obsolete(before, desired.keySet(), unreadable);
+    private void run(ManifestInventory inventory, Collection<String> changed) {
+        var lists = inventory.read();
+        var before = lists.own();
+        var wanted = new ArrayList<>(desired.keySet());
+        wanted.addAll(lists.others());
+        var obsolete = AppliedObjectRef.obsolete(before, wanted, unreadable);
         var all = new LinkedHashSet<>(before);
         if (all.addAll(desired.keySet())) {
             inventory.write(all);

@@ -33,6 +33,7 @@ public final class ManifestReconciler implements AutoCloseable {
 
     private final Supplier<KubernetesClient> clients;
     private final ManifestDirectory manifestDirectory;
+    private final @Nullable String node;
     private final Consumer<List<String>> report;
     private final InstantSource clock;
 
@@ -51,15 +52,18 @@ public final class ManifestReconciler implements AutoCloseable {
      * Creates a reconciler without starting it.
      *
      * @param clients supplies an admin client for each start
+     * @param node the name of a joined control plane node; null on the first host
      * @param report receives a summary line and one line per error, whenever they change
      */
     public ManifestReconciler(
             Supplier<KubernetesClient> clients,
             Path folder,
+            @Nullable String node,
             Consumer<List<String>> report,
             InstantSource clock) {
         this.clients = clients;
         this.manifestDirectory = new ManifestDirectory(folder);
+        this.node = node;
         this.report = report;
         this.clock = clock;
     }
@@ -154,7 +158,7 @@ public final class ManifestReconciler implements AutoCloseable {
         }
         applied = files;
         failedFiles = Set.copyOf(changed); // they count as failed if the pass throws
-        var result = ManifestApplier.of(api, manifestDirectory, files.keySet(), changed);
+        var result = ManifestApplier.of(api, manifestDirectory, node, files.keySet(), changed);
         failedFiles = Set.copyOf(result.problems().keySet());
         if (failedFiles.isEmpty()) {
             nextRetry = Instant.MAX;

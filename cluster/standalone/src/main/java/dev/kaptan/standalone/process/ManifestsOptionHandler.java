@@ -2,6 +2,7 @@ package dev.kaptan.standalone.process;
 
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.manifests.ManifestReconciler;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -47,9 +48,15 @@ public record ManifestsOptionHandler(Path dataDirectory) {
     public @Nullable ManifestReconciler createReconciler(
             @Nullable Path directory, Supplier<KubernetesClient> clients) throws IOException {
         Files.deleteIfExists(reportFile());
+        var plane = ControlPlaneConfig.read(dataDirectory);
         return directory == null
                 ? null
-                : new ManifestReconciler(clients, directory, this::report, InstantSource.system());
+                : new ManifestReconciler(
+                        clients,
+                        directory,
+                        plane == null ? null : plane.node(),
+                        this::report,
+                        InstantSource.system());
     }
 
     private void report(List<String> lines) {
