@@ -100,9 +100,12 @@ public final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = options.cluster();
-        new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        boolean joins = !(server + token + hash).isEmpty();
+        if (!joins) {
+            new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        }
         cluster.requireStopped();
-        if (!(server + token + hash).isEmpty()) {
+        if (joins) {
             join(cluster.directory());
             if (options.isForeground()) {
                 restartWithoutToken(cluster);
@@ -231,7 +234,7 @@ public final class JoinCommand implements Callable<Integer> {
                 "This host is joining the control plane as node %s.%n", joinData.plane().node());
     }
 
-    private static void requireNotJoined(Path directory) {
+    private static void requireNotJoined(Path directory) throws IOException {
         var member = JoinedNodeConfig.read(directory);
         if (member != null) {
             throw new IllegalArgumentException(
@@ -246,7 +249,11 @@ public final class JoinCommand implements Callable<Integer> {
                     "this host is already part of a control plane: run kaptan up to start it, or"
                             + " kaptan reset to leave the cluster");
         }
-        if (Files.exists(new DataDirectoryLayout(directory).kubeconfig())) {
+        // A restored cluster has a store and keys, but no kubeconfig before its first start.
+        var layout = new DataDirectoryLayout(directory);
+        if (Files.exists(layout.kubeconfig())
+                || Files.exists(layout.encryptionConfig())
+                || layout.hasStore()) {
             throw new IllegalArgumentException(
                     directory
                             + " already contains a cluster: choose another --data-dir, or remove it"

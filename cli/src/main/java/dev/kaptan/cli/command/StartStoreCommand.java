@@ -36,7 +36,9 @@ final class StartStoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = options.cluster();
-        new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        if (cluster.state().isExiting()) {
+            new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        }
         cluster.requireStopped();
         return options.start(
                 ClusterProcessRole.STORE, _ -> "Stop it with " + cluster.command("down") + ".");

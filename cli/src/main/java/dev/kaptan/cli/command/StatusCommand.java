@@ -73,6 +73,7 @@ final class StatusCommand implements Callable<Integer> {
         return switch (state.phase()) {
             case STOPPED -> "Kaptan is not running (%s).".formatted(directory);
             case STARTING -> "Kaptan is starting (%s).".formatted(directory);
+            case STOPPING -> "Kaptan is stopping (%s).".formatted(directory);
             case RESTARTING -> "Kaptan is restarting (%s).".formatted(directory);
             case PAUSED ->
                     "Kaptan is paused (%s): %s resumes it."

@@ -102,6 +102,9 @@ public record ClusterHandle(Installation installation, Path directory) {
      */
     private ClusterState.Phase phase(
             SupervisorClient.@Nullable Status supervisor, @Nullable ProcessHandle process) {
+        if (supervisor != null && supervisor.stopping()) {
+            return ClusterState.Phase.STOPPING;
+        }
         if (supervisor != null && (!supervisor.ready() || process == null)) {
             return supervisor.ready() || supervisor.restarts().count() > 0
                     ? ClusterState.Phase.RESTARTING
@@ -155,7 +158,7 @@ public record ClusterHandle(Installation installation, Path directory) {
     public ClusterState requireRunning() {
         requireNotPaused();
         var state = state();
-        if (state.isStopped()) {
+        if (state.isStopped() || state.phase() == ClusterState.Phase.STOPPING) {
             throw notRunning();
         }
         if (state.phase() != ClusterState.Phase.RUNNING) {

@@ -25,14 +25,26 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     private static final String ERROR = "kaptan: ";
 
     /**
-     * Returns the cluster's state. First stops a supervisor that is waiting to restart a crashed
-     * cluster, so that the start is not delayed.
+     * Returns the cluster's state. First completes a stop that is under way, and stops a supervisor
+     * that is waiting to restart a crashed cluster, so that the start is not delayed, or a cluster
+     * whose supervisor was killed, so that the start gives it a new one. Its Pods keep running.
      */
     public ClusterState stateBeforeStart() throws IOException, InterruptedException {
-        if (cluster.state().phase() == ClusterState.Phase.RESTARTING) {
-            new ClusterStopper(cluster).stop(this::step);
+        var state = cluster.state();
+        if (hasLostSupervisor(state)) {
+            out.println("The cluster's supervisor has exited: restarting the cluster");
+        } else if (!state.isExiting()) {
+            return state;
         }
+        new ClusterStopper(cluster).stop(this::step);
         return cluster.state();
+    }
+
+    /** A store that runs alone is left to its user, who may be migrating it. */
+    private boolean hasLostSupervisor(ClusterState state) {
+        return state.process() != null
+                && state.role() != ClusterProcessRole.STORE
+                && new SupervisorClient(cluster.layout()).status() == null;
     }
 
     /**

@@ -21,12 +21,19 @@ public record ClusterState(
         STARTING,
         RUNNING,
         PAUSED,
+        /** The supervisor has been told to stop, and the cluster may still respond. */
+        STOPPING,
         /** The cluster crashed, and its supervisor has not brought it back yet. */
         RESTARTING
     }
 
     public boolean isStopped() {
         return phase == Phase.STOPPED;
+    }
+
+    /** Returns whether the cluster is between a crash and its restart, or about to exit. */
+    public boolean isExiting() {
+        return phase == Phase.RESTARTING || phase == Phase.STOPPING;
     }
 
     /** Returns the pid for messages, such as "pid 42". */

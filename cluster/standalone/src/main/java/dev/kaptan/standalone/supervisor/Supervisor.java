@@ -113,6 +113,7 @@ final class Supervisor {
      */
     synchronized void stop() {
         stopRequested.countDown();
+        state.markStopping();
         if (child != null) {
             child.destroy();
         }

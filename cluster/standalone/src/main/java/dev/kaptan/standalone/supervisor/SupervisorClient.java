@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 public record SupervisorClient(DataDirectoryLayout layout) {
 
     /** The supervisor's view of its cluster. */
-    public record Status(boolean ready, RestartHistory restarts) {}
+    public record Status(boolean ready, RestartHistory restarts, boolean stopping) {}
 
     /**
      * What a cluster reports when it is ready.
@@ -31,7 +31,9 @@ public record SupervisorClient(DataDirectoryLayout layout) {
                 : new Status(
                         Boolean.parseBoolean(fields.getFirst()),
                         new RestartHistory(
-                                Integer.parseInt(fields.get(1)), fields.get(2), fields.get(3)));
+                                Integer.parseInt(fields.get(1)), fields.get(2), fields.get(3)),
+                        // An earlier version does not send it.
+                        fields.size() > 4 && Boolean.parseBoolean(fields.get(4)));
     }
 
     /** Waits for the cluster to be ready. Returns null if the supervisor exits first. */

@@ -23,6 +23,7 @@ final class SupervisorState implements ControlServer.Handler {
     private @Nullable List<String> ready;
     private RestartHistory restarts = RestartHistory.NONE;
     private long heartbeats;
+    private boolean stopping;
 
     SupervisorState(Runnable stop) {
         this.stop = stop;
@@ -54,7 +55,12 @@ final class SupervisorState implements ControlServer.Handler {
                 Boolean.toString(ready != null),
                 Integer.toString(restarts.count()),
                 restarts.lastTime(),
-                restarts.lastReason());
+                restarts.lastReason(),
+                Boolean.toString(stopping));
+    }
+
+    synchronized void markStopping() {
+        stopping = true;
     }
 
     /**

@@ -65,6 +65,15 @@ class ClusterStopperTest {
         assertThat(process.waitFor()).isEqualTo(143);
     }
 
+    @Test
+    void aStartFirstStopsAClusterThatHasNoSupervisor() throws Exception {
+        start("", CommandLineBuilder.MAIN_CLASS, cluster().directory());
+
+        assertThat(new ClusterLauncher(cluster(), System.out).stateBeforeStart().isStopped())
+                .isTrue();
+        assertThat(process.waitFor()).isEqualTo(143);
+    }
+
     /** It would restart a cluster that is stopped without it. */
     @Test
     void findsTheSupervisor() throws Exception {
