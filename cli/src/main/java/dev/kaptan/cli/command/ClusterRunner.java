@@ -131,7 +131,10 @@ final class ClusterRunner implements AutoCloseable {
                                     + expiryWarnings(options)
                                     + manifests.describe()
                                     + UiLoginLinkFactory.describe(admin)
-                                    + note,
+                                    + note
+                                    + ClusterReadiness.keyFailure(admin)
+                                            .map("kaptan: %s%n"::formatted)
+                                            .orElse(""),
                             Platform.current().isContainerHost() && readiness.servicesWork()));
         }
     }

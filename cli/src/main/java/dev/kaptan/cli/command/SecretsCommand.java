@@ -7,11 +7,13 @@ import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.kms.KmsPluginPool;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.pki.SharedEncryptionKeys;
 import dev.kaptan.standalone.store.EncryptionKeyPublisher;
 import dev.kaptan.standalone.store.EtcdStoreFactory;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,11 +94,37 @@ public final class SecretsCommand implements Callable<Integer> {
                                 opened, plane.storeToken(), store.cluster().layout());
                 publisher = new EncryptionKeyPublisher(shared, members::list, DISTRIBUTION_TIMEOUT);
             }
+            if (action != Action.KEYS) {
+                requireReadable(keys, objects(keys, opened, plugins));
+            }
             return switch (action) {
                 case KEYS -> list(keys, objects(keys, opened, plugins));
                 case ROTATE -> rotate(keys, opened, plugins);
                 case FORGET -> removeUnusedKeys(keys, objects(keys, opened, plugins));
             };
+        }
+    }
+
+    /** Like the other overload, for the file of a running cluster. */
+    static void requireReadable(ClusterHandle cluster) throws IOException {
+        var keys = new EncryptionKeyFile(cluster.layout().encryptionConfig());
+        try (var plugins = KmsPluginPool.forCommand();
+                var opened =
+                        EtcdStoreFactory.open(new StoreEndpointsFile(cluster.directory()).read())) {
+            requireReadable(keys, objects(keys, opened, plugins));
+        }
+    }
+
+    /**
+     * Rejects a file that cannot decrypt every stored object. Whatever is derived from it would
+     * replace, or compete with, the copy that can.
+     */
+    private static void requireReadable(EncryptionKeyFile file, StorageReencryptor objects) {
+        var unreadable = objects.findUnreadable();
+        if (!unreadable.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s cannot decrypt %d of the stored objects: restore its newest copy, or delete them if their key is lost (%s)"
+                            .formatted(file.path(), unreadable.size(), unreadable.getFirst()));
         }
     }
 

@@ -16,6 +16,7 @@ import dev.kaptan.standalone.join.CaCertHash;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.members.StoreMembershipClient;
+import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.pki.ControlPlaneKeys;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 
@@ -111,6 +112,7 @@ public final class TokenCommand {
         }
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (controlPlane) {
+            SecretsCommand.requireReadable(cluster);
             cluster.request("open");
         }
         var dataDirectory = cluster.directory();
@@ -121,6 +123,7 @@ public final class TokenCommand {
                             ? advertisedEndpoint(client)
                             : plane.address() + ":" + plane.port();
             var ca = Files.readString(new DataDirectoryLayout(dataDirectory).caCertificate());
+            requireCaInUse(cluster, ca, client);
             var objects = new BootstrapResourceCreator(client);
             objects.enableJoin(
                     "https://" + server,
@@ -140,6 +143,20 @@ public final class TokenCommand {
                             CaCertHash.of(ca).text(),
                             more);
         }
+    }
+
+    /** Every joining host would distrust the API server if another CA were published. */
+    private static void requireCaInUse(ClusterHandle cluster, String ca, KubernetesClient client) {
+        var trusted = client.getConfiguration().getCaCertData();
+        if (trusted != null && !CaCertHash.of(decode(trusted)).equals(CaCertHash.of(ca))) {
+            throw new IllegalArgumentException(
+                    cluster.layout().caCertificate()
+                            + " is not the CA that the running cluster uses: restore that one");
+        }
+    }
+
+    private static String decode(String base64) {
+        return new String(Base64.getDecoder().decode(base64), StandardCharsets.US_ASCII);
     }
 
     /**
@@ -164,6 +181,7 @@ public final class TokenCommand {
                     "this cluster has a single control plane node: it must be running for kaptan"
                             + " token create --control-plane");
         }
+        new ClusterRootKeys(dataDirectory).requireShared(plane.storeToken());
         var random = new SecureRandom();
         var key = ControlPlaneKeys.newKey(random);
         try (var store = new StoreMembershipClient(new StoreEndpointsFile(dataDirectory).read())) {
@@ -189,7 +207,7 @@ public final class TokenCommand {
                 throw new IllegalArgumentException(
                         kubeconfig + " has no certificate-authority-data");
             }
-            var ca = new String(Base64.getDecoder().decode(encoded), StandardCharsets.US_ASCII);
+            var ca = decode(encoded);
             var services = client.resources(ServiceCIDR.class).withName("kubernetes").require();
             var objects = new BootstrapResourceCreator(client);
             objects.enableJoin(

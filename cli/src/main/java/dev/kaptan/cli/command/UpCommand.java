@@ -124,9 +124,11 @@ final class UpCommand implements Callable<Integer> {
         }
         switch (state.phase()) {
             case PAUSED -> ResumeCommand.resume(cluster);
+            case STOPPING ->
+                    throw new IllegalArgumentException("another command is stopping Kaptan");
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {
-                requireReadyNodes(cluster);
+                requireWorking(cluster);
                 System.out.printf(
                         "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"
                                 + " %s; stop it with: %s%n",
@@ -146,13 +148,14 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** Repeating a start that has failed because of a node must not make it succeed. */
-    private static void requireReadyNodes(ClusterHandle cluster) throws IOException {
+    /** Repeating a start that has failed because of a node or a key must not make it succeed. */
+    private static void requireWorking(ClusterHandle cluster) throws IOException {
         var layout = cluster.layout();
         try (var client = ApiClientFactory.client(layout.kubeconfig())) {
             var failure =
                     ClusterReadiness.of(client.nodes().list().getItems())
-                            .failure(DataDirectoryLayout.children(layout.nodeDirectories()));
+                            .failure(DataDirectoryLayout.children(layout.nodeDirectories()))
+                            .or(() -> ClusterReadiness.keyFailure(client));
             if (failure.isPresent()) {
                 throw new StartupException(failure.get(), null);
             }

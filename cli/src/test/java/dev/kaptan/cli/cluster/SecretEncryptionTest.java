@@ -1,6 +1,7 @@
 package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.command.BackupCommand;
@@ -33,6 +34,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -180,7 +182,8 @@ class SecretEncryptionTest {
     @Test
     void rotatesTheKeyWhileTheClusterRuns() throws IOException {
         create("old");
-        var before = EncryptionConfigEditor.keyNamesIn(Files.readString(pki.encryptionKeys()));
+        var older = Files.readString(pki.encryptionKeys());
+        var before = EncryptionConfigEditor.keyNamesIn(older);
         assertThat(kaptan(new SecretsCommand(), "rotate", "--data-dir", directory.toString()))
                 .isZero();
         assertThat(kaptan(new SecretsCommand(), "forget", "--data-dir", directory.toString()))
@@ -194,5 +197,27 @@ class SecretEncryptionTest {
         assertThat(BackupEncryptionKeys.of(store.store().local().view())).isEqualTo(after);
         assertThat(kaptan(new SecretsCommand(), "keys", "--data-dir", directory.toString()))
                 .isZero();
+        assertIsNotCopiedOverTheCurrentKeys(older);
+    }
+
+    /** A file can lack a key, have another secret under its name, or not cover a resource. */
+    private static void assertIsNotCopiedOverTheCurrentKeys(String older) throws IOException {
+        var current = Files.readString(pki.encryptionKeys());
+        var otherSecret = current.replaceAll("secret: .*", "secret: " + "A".repeat(43) + "=");
+        for (var text : List.of(older, otherSecret, current.replace("secrets", "configmaps"))) {
+            var stale = Files.writeString(pki.file("stale.yaml"), text);
+            var files = "--encryption-provider-config=" + stale + "," + pki.encryptionKeys();
+            for (var action : List.of("rotate", "forget")) {
+                assertThatThrownBy(() ->
+                                CommandLine.populateCommand(
+                                                new SecretsCommand(),
+                                                action.toUpperCase(Locale.ROOT),
+                                                files,
+                                                "--data-dir=" + directory)
+                                        .call())
+                        .hasMessageContaining("stale.yaml cannot decrypt");
+                assertThat(pki.encryptionKeys()).hasContent(current);
+            }
+        }
     }
 }

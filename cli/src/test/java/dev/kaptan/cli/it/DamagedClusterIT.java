@@ -55,7 +55,7 @@ class DamagedClusterIT {
             Files.delete(host.data.resolve("pki/encryption.yaml"));
             assertThat(cluster.launcher("up").all()).contains("lacks encryption.yaml");
             host.run("certificates", "recreate");
-            cluster.start();
+            assertThat(cluster.launcher("up").errors()).contains("is running, but its Secrets");
             status = cluster.launcher("status");
             assertThat(status.output()).contains("default/state cannot be decrypted");
             assertThat(status.exitCode()).isOne();

@@ -51,6 +51,7 @@ public record DataDirectoryLayout(Path directory) {
                     "network.conf",
                     "restore-committed",
                     "scheduler.conf",
+                    "shared-keys",
                     "store-created");
 
     private static final List<String> DIRECTORIES =
@@ -166,6 +167,11 @@ public record DataDirectoryLayout(Path directory) {
     /** Returns the file that marks this host as part of a multi-node control plane. */
     public Path controlPlane() {
         return directory.resolve("control-plane");
+    }
+
+    /** Returns the file with the hashes of the keys that all control plane nodes share. */
+    public Path sharedKeyHashes() {
+        return directory.resolve("shared-keys");
     }
 
     /** Returns the file in which a joined host saves the cluster's API servers. */

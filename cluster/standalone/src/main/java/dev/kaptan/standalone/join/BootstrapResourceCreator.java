@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -55,8 +56,10 @@ public final class BootstrapResourceCreator {
      *
      * @param server the API server URL for joining hosts
      * @param ca the CA certificate as PEM
+     * @throws IllegalArgumentException if nodes use another Pod CIDR
      */
     public void enableJoin(String server, String ca, String podRange, String serviceRange) {
+        requirePodRangeInUse(podRange);
         for (var object : roles()) {
             apply(object);
         }
@@ -71,6 +74,28 @@ public final class BootstrapResourceCreator {
                         "kube-system",
                         SETTINGS,
                         Map.of("podSubnet", podRange, "serviceSubnet", serviceRange)));
+    }
+
+    private void requirePodRangeInUse(String podRange) {
+        var published = client.configMaps().inNamespace("kube-system").withName(SETTINGS).get();
+        var before = published == null ? null : published.getData().get("podSubnet");
+        if (before == null || before.equals(podRange)) {
+            return;
+        }
+        for (var node : client.nodes().list().getItems()) {
+            for (var cidr : node.getSpec().getPodCIDRs()) {
+                if (contains(before, cidr) && !contains(podRange, cidr)) {
+                    throw new IllegalArgumentException(
+                            "the cluster's Pod CIDR is %s, not %s: node %s uses %s"
+                                    .formatted(
+                                            before, podRange, node.getMetadata().getName(), cidr));
+                }
+            }
+        }
+    }
+
+    private static boolean contains(String range, String cidr) {
+        return !cidr.contains(":") && Ipv4Cidr.parse(range).contains(Ipv4Cidr.parse(cidr));
     }
 
     private List<HasMetadata> roles() {

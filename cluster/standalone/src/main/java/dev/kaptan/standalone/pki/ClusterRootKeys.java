@@ -5,9 +5,11 @@ import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.cluster.pki.X509Certificates;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -87,6 +89,44 @@ public record ClusterRootKeys(Path dataDirectory) {
                                 missing.contains(ENCRYPTION)
                                         ? "the existing Secrets stay unreadable"
                                         : "what a lost key has signed is rejected"));
+    }
+
+    /**
+     * Checks that the CAs and the service account key are still those that this control plane node
+     * shares with the others. With another key, its controllers would publish that CA to all Pods,
+     * and issue tokens that the other nodes reject.
+     *
+     * @param storeToken identifies the control plane; the first call for it records the keys
+     * @throws IOException naming the first file that differs
+     */
+    public void requireShared(String storeToken) throws IOException {
+        requireComplete();
+        var hashes = new LinkedHashMap<String, String>();
+        for (var authority : Authority.values()) {
+            var current = read(authority); // a renewed certificate has the same public key
+            hashes.put(
+                    authority.certificate,
+                    Sha256.hex(current.certificate().getPublicKey().getEncoded()));
+            hashes.put(
+                    authority.key, Sha256.hex(PemFiles.readKey(file(authority.key)).getEncoded()));
+        }
+        for (var name : List.of("sa.key", "sa.pub")) {
+            hashes.put(name, Sha256.hex(Files.readString(file(name)).strip()));
+        }
+        var record = new DataDirectoryLayout(dataDirectory).sharedKeyHashes();
+        var recorded = Files.exists(record) ? Files.readAllLines(record) : List.<String>of();
+        if (!recorded.contains(storeToken)) {
+            DurableFiles.write(
+                    record, storeToken + "\n" + String.join("\n", hashes.values()) + "\n");
+            return;
+        }
+        for (var hash : hashes.entrySet()) {
+            if (!recorded.contains(hash.getValue())) {
+                throw new IOException(
+                        "%s is not the one that the control plane uses: copy it from another control plane node, or delete %s if you have replaced it on all of them"
+                                .formatted(file(hash.getKey()), record));
+            }
+        }
     }
 
     /** Creates the keys of a new cluster, and keeps those that an administrator has provided. */

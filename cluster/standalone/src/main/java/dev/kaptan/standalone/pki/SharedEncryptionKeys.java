@@ -1,5 +1,9 @@
 package dev.kaptan.standalone.pki;
 
+import static dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor.keyNamesIn;
+import static dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor.withKeysOf;
+import static dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor.writingKeyNamesIn;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
@@ -50,24 +54,62 @@ public record SharedEncryptionKeys(
         return entry == null ? 0 : Long.parseLong(new String(entry.value(), US_ASCII));
     }
 
+    /** Returns whether a configuration lacks a key with which the published one writes. */
+    public boolean isOutdated(String config) throws IOException {
+        var published = store.get(key("config"));
+        return published != null && lacksWritingKey(config, unseal(published.value()));
+    }
+
+    private static boolean lacksWritingKey(String config, String other) {
+        return !keyNamesIn(config).containsAll(writingKeyNamesIn(other));
+    }
+
     /**
      * Saves the published configuration on this node and acknowledges it. Each revision is saved
-     * only once, so that later edits of the file are kept.
+     * only once, so that later edits of the file are kept, unless the file {@link #isOutdated}.
      *
      * @param member the ID of this node's store member
      */
     public void receive(long member) throws IOException {
         var published = store.get(key("config"));
-        if (published == null || published.modRevision() == revisionOf(member)) {
+        if (published == null) {
             return;
         }
         var config = unseal(published.value());
-        new EncryptionKeyFile(layout.encryptionConfig()).change(_ -> config, List.of());
+        var file = new EncryptionKeyFile(layout.encryptionConfig());
+        if (published.modRevision() == revisionOf(member)) {
+            repair(file, config);
+            return;
+        }
+        // This node may have written with its key after the publisher had checked the store.
+        file.change(
+                own ->
+                        lacksWritingKey(config, own)
+                                ? withKeysOf(config, own, writingKeyNamesIn(own))
+                                : config,
+                List.of());
         var earlier = store.get(key(member));
         store.put(
                 key(member),
                 Long.toString(published.modRevision()).getBytes(US_ASCII),
                 earlier == null ? 0 : earlier.modRevision());
+    }
+
+    /** Gives an older copy of the file the published keys. Never removes a key from it. */
+    private static void repair(EncryptionKeyFile file, String published) throws IOException {
+        var own = file.text();
+        if (!lacksWritingKey(own, published)) {
+            return;
+        }
+        var replaced = withKeysOf(published, own, keyNamesIn(own));
+        // A provider that only the file has is an administrator's edit.
+        var repaired =
+                keyNamesIn(replaced).containsAll(keyNamesIn(own))
+                        ? replaced
+                        : withKeysOf(own, published, keyNamesIn(published));
+        if (!keyNamesIn(repaired).equals(keyNamesIn(own))) {
+            file.change(_ -> repaired, List.of());
+        }
     }
 
     private String unseal(byte[] sealed) throws IOException {

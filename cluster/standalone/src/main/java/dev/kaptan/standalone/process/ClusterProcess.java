@@ -141,6 +141,7 @@ public final class ClusterProcess {
             case RestartReason.EnableJoin(var request, var plane) -> {
                 plane.write(options.dataDirectory());
                 options = options.with(plane);
+                requireSharedKeys();
                 yield () -> request.succeed("");
             }
         };
@@ -353,9 +354,17 @@ public final class ClusterProcess {
     }
 
     private ClusterPki certificates(DataDirectory directory) throws IOException {
+        requireSharedKeys();
         var pki = new ClusterPki(directory.path(), Clock.systemUTC());
         pki.ensure(subjects());
         return pki;
+    }
+
+    private void requireSharedKeys() throws IOException {
+        var plane = options.controlPlane();
+        if (plane != null) {
+            new ClusterRootKeys(options.dataDirectory()).requireShared(plane.storeToken());
+        }
     }
 
     private CertificateSubjects subjects() {

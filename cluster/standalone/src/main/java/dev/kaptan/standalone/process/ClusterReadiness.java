@@ -16,6 +16,7 @@ import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
  */
 public record ClusterReadiness(List<NodeReport> nodes) {
 
-    /** The start of the error for nodes of this host that are not ready. */
+    /** The start of the error for a cluster that has started but does not work. */
     public static final String NOT_READY = "the cluster is running, but ";
 
     /** The startup timeout on a host that is not under load. */
@@ -336,6 +337,22 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                 .map(NodeReport::notReady)
                 .reduce((first, second) -> first + "; " + second)
                 .map(NOT_READY::concat);
+    }
+
+    /**
+     * Returns an error if the cluster's keys do not decrypt its Secrets, as after an older copy of
+     * them was restored. A list fails then, whatever its limit.
+     */
+    public static Optional<String> keyFailure(KubernetesClient client) {
+        try {
+            client.raw("/api/v1/secrets?limit=1");
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            return Optional.ofNullable(e.getStatus())
+                    .map(Status::getMessage)
+                    .filter(message -> message.contains("cannot be decrypted"))
+                    .map(message -> NOT_READY + "its Secrets cannot be listed: " + message);
+        }
     }
 
     private List<String> names() {

@@ -39,10 +39,17 @@ public final class EncryptionKeyPublisher {
      * Applies a change to this node's configuration on all nodes. New keys are first added for
      * reading, so no node writes with a key that another node lacks.
      *
-     * @throws IllegalArgumentException if a node does not save it in time
+     * @throws IllegalArgumentException if this node has an older copy, or a node does not save the
+     *     change in time
      */
     public void change(UnaryOperator<String> change) throws IOException, InterruptedException {
         var before = new EncryptionKeyFile(keys.layout().encryptionConfig()).text();
+        if (keys.isOutdated(before)) {
+            throw new IllegalArgumentException(
+                    keys.layout().encryptionConfig()
+                            + " lacks the key that the other control plane nodes use: run this"
+                            + " command on one of them");
+        }
         var after = change.apply(before);
         var added = EncryptionConfigEditor.keyNamesIn(after);
         added.removeAll(EncryptionConfigEditor.keyNamesIn(before));

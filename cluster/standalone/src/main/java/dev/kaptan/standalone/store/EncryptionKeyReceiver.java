@@ -38,6 +38,18 @@ final class EncryptionKeyReceiver implements AutoCloseable {
         }
     }
 
+    /**
+     * Repairs an older copy of the file before the API server writes with it. The start must not
+     * depend on a quorum, so a failure is left to the background thread.
+     */
+    static void receiveIfPossible(SharedEncryptionKeys keys, long member) {
+        try {
+            keys.receive(member);
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("Failed to check for new encryption keys: {}", e.getMessage());
+        }
+    }
+
     private static void poll(SharedEncryptionKeys keys, long member) {
         var logged = "";
         try {

@@ -112,6 +112,8 @@ public final class StoreComponent implements Component {
         if (plane.joining()) {
             // The keys of the join command may predate a rotation. The API server starts later.
             EncryptionKeyReceiver.receiveFirst(keys, member);
+        } else {
+            EncryptionKeyReceiver.receiveIfPossible(keys, member);
         }
         stop.add(new EncryptionKeyReceiver(keys, member));
     }

@@ -231,4 +231,32 @@ class ClusterPkiTest {
         assertThat(algorithms.remove("kubeconfig")).as("the key that users get").isEqualTo("RSA");
         assertThat(algorithms.values()).containsOnly("EC");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ca.crt",
+                "ca.key",
+                "etcd/ca.crt",
+                "etcd/ca.key",
+                "front-proxy-ca.crt",
+                "front-proxy-ca.key",
+                "sa.key",
+                "sa.pub"
+            })
+    void aControlPlaneNodeRejectsAKeyThatItHasNotShared(String name, @TempDir Path other)
+            throws Exception {
+        var keys = new ClusterRootKeys(directory);
+        keys.createMissing(START, true);
+        keys.requireShared("store");
+        keys.renewAuthorities(START.plusSeconds(60));
+        keys.requireShared("store");
+
+        new ClusterRootKeys(other).createMissing(START, true);
+        Files.writeString(pkiAt(START).file(name), Files.readString(other.resolve("pki/" + name)));
+
+        assertThatThrownBy(() -> keys.requireShared("store"))
+                .hasMessageContaining(name + " is not the one");
+        keys.requireShared("a restored store");
+    }
 }

@@ -153,4 +153,48 @@ class EncryptionKeyPublisherTest {
         assertThatThrownBy(() -> node(1).receive(1)).hasMessageContaining("another pki/ca.key");
         assertThat(file(1)).hasContent(INITIAL);
     }
+
+    @Test
+    void anOlderCopyIsNeverPublishedAndItsNodeRepairsIt() throws Exception {
+        publisher(NODES).change(EncryptionKeyPublisherTest::rotated);
+        var current = writingKey(1);
+        long revision = node(0).revision();
+        Files.writeString(file(0), INITIAL);
+
+        assertThatThrownBy(() -> publisher(NODES).change(EncryptionKeyPublisherTest::rotated))
+                .hasMessageContaining("lacks the key that the other control plane nodes use");
+        assertThat(node(0).revision()).isEqualTo(revision);
+
+        receive(0);
+        assertThat(writingKey(0)).isEqualTo(current);
+    }
+
+    @Test
+    void aRepairRemovesNoKey() throws Exception {
+        publisher(NODES).change(EncryptionKeyPublisherTest::rotated);
+        for (var provider : List.of("aesgcmhkdf", "aesgcm")) {
+            Files.writeString(file(0), rotated(INITIAL).replace("aesgcmhkdf", provider));
+            var written = write(0);
+
+            node(0).receive(0);
+
+            assertThat(ReloadingEncryptionConfig.read(file(0)).open("secrets", "/a", written))
+                    .asString(UTF_8)
+                    .isEqualTo("password");
+        }
+    }
+
+    /** Before the first publication, no node can know that its file is older. */
+    @Test
+    void aNodeKeepsTheKeyThatItHasWrittenWith() throws Exception {
+        Files.writeString(file(1), rotated(INITIAL));
+        var written = write(1);
+
+        node(0).publish(rotated(INITIAL), 0);
+        node(1).receive(1);
+
+        assertThat(ReloadingEncryptionConfig.read(file(1)).open("secrets", "/a", written))
+                .asString(UTF_8)
+                .isEqualTo("password");
+    }
 }

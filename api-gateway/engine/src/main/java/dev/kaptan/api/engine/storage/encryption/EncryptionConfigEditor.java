@@ -136,6 +136,14 @@ public final class EncryptionConfigEditor {
         return names;
     }
 
+    /** Returns the names of the keys that encrypt new writes, except those of KMS plugins. */
+    public static Set<String> writingKeyNamesIn(String yaml) {
+        return providers(tree(yaml))
+                .filter(provider -> provider.writes() && !provider.keys().isEmpty())
+                .map(provider -> provider.name(0))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /**
      * The keys of one provider.
      *

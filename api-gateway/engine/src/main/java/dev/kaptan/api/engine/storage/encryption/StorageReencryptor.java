@@ -59,10 +59,29 @@ public final class StorageReencryptor {
      */
     public ReencryptionResult run() {
         var rewritten = new AtomicInteger();
+        var unreadable = scan(entry -> rewritten.addAndGet(rewrite(entry) ? 1 : 0));
+        return new ReencryptionResult(rewritten.get(), unreadable);
+    }
+
+    /**
+     * Returns the objects that the configuration cannot decrypt, each with the reason. Writes
+     * nothing.
+     */
+    public List<String> findUnreadable() {
+        return scan(entry -> {
+            String resource = resource(entry.key());
+            if (resource != null) {
+                encryptionConfig.open(resource, entry.key(), entry.value());
+            }
+        });
+    }
+
+    /** Applies an action to every object, and returns those that it could not decrypt. */
+    private List<String> scan(Consumer<Entry> action) {
         var unreadable = new ArrayList<String>();
         forEach(entry -> {
             try {
-                rewritten.addAndGet(rewrite(entry) ? 1 : 0);
+                action.accept(entry);
             } catch (StoreException e) {
                 if (e.reason() != StoreException.Reason.REJECTED) {
                     throw e;
@@ -70,7 +89,7 @@ public final class StorageReencryptor {
                 unreadable.add(String.valueOf(e.getMessage()));
             }
         });
-        return new ReencryptionResult(rewritten.get(), unreadable);
+        return unreadable;
     }
 
     /**
