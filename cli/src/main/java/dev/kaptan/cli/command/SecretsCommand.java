@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
@@ -43,6 +44,9 @@ import java.util.function.UnaryOperator;
 public final class SecretsCommand implements Callable<Integer> {
 
     private static final Duration DISTRIBUTION_TIMEOUT = Duration.ofSeconds(30);
+
+    /** On a busy host, a new JVM's first connection can outlast the store's request timeout. */
+    private static final int SCAN_ATTEMPTS = 3;
 
     enum Action {
         /** Lists the keys and how many objects use each. */
@@ -120,7 +124,16 @@ public final class SecretsCommand implements Callable<Integer> {
      * replace, or compete with, the copy that can.
      */
     private static void requireReadable(EncryptionKeyFile file, StorageReencryptor objects) {
-        var unreadable = objects.findUnreadable();
+        List<String> unreadable = null;
+        for (int attempt = 1; unreadable == null; attempt++) {
+            try {
+                unreadable = objects.findUnreadable();
+            } catch (StoreException e) {
+                if (attempt == SCAN_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
         if (!unreadable.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s cannot decrypt %d of the stored objects: restore its newest copy, or delete them if their key is lost (%s)"
