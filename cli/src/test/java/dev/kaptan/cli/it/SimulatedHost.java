@@ -242,8 +242,13 @@ final class SimulatedHost implements AutoCloseable {
         return command(command).run(TIMEOUT);
     }
 
-    private ExternalCommand command(List<String> command) {
+    ExternalCommand command(List<String> command) {
         return ExternalCommand.of(inside(command)).with(environment);
+    }
+
+    /** Removes the namespaces of a host whose clusters the caller has reset. */
+    void destroy() {
+        namespaces.close();
     }
 
     @Override
