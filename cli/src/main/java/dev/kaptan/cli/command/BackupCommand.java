@@ -2,7 +2,8 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.standalone.config.EtcdOptions;
 import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.store.BackupArchive;
+import dev.kaptan.standalone.snapshot.BackupArchive;
+import dev.kaptan.standalone.snapshot.SnapshotWriter;
 import dev.kaptan.standalone.store.BackupEncryptionKeys;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -26,7 +28,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "backup",
         description = {
-            "Back up the store and the volumes to a file.",
+            "Back up the store, the volumes and the options to a file.",
             "The backup is consistent at one revision and is verified. The cluster keeps running,"
                     + " but Pods are paused while their volumes are copied."
         },
@@ -47,15 +49,15 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Data directory of a stopped member to read instead of a running store")
     private @Nullable Path memberDirectory;
 
-    @Option(names = "--without-volumes", description = "Back up only the store, and pause no Pod")
+    @Option(names = "--without-volumes", description = "Back up no volume data, and pause no Pod")
     private boolean withoutVolumes;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (memberDirectory != null) {
             print(backUpMember(memberDirectory), file);
-        } else if (includesVolumes()) {
-            backUpWithVolumes(store.cluster().directory());
+        } else if (isOwnStore()) {
+            backUpCluster(store.cluster().directory());
         } else {
             print(backUpRunningStore(file), file);
         }
@@ -63,30 +65,36 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** The snapshot of an external etcd must stay a file that {@code etcdutl} can restore. */
-    private boolean includesVolumes() throws IOException {
-        return !withoutVolumes
-                && !store.hasEndpoints()
-                && VolumeData.isSupported()
-                && VolumeData.count(store.cluster().directory()) > 0
+    private boolean isOwnStore() throws IOException {
+        return !store.hasEndpoints()
                 && EtcdOptions.endpoints(new ConfigFile(store.cluster().directory()).read())
                         == null;
     }
 
-    private void backUpWithVolumes(Path dataDirectory) throws IOException, InterruptedException {
-        try (var archive = new BackupArchive(dataDirectory)) {
-            var summary = backUpRunningStore(archive.state());
-            new VolumeData(dataDirectory).copyTo(archive.directory());
+    private void backUpCluster(Path dataDirectory) throws IOException, InterruptedException {
+        boolean withVolumes =
+                !withoutVolumes && VolumeData.isSupported() && VolumeData.count(dataDirectory) > 0;
+        try (var client = StoreClient.of(store.endpoints());
+                var archive =
+                        withVolumes
+                                ? BackupArchive.in(dataDirectory)
+                                : BackupArchive.beside(file)) {
+            var summary =
+                    new SnapshotWriter(dataDirectory)
+                            .write(archive.directory(), client, withVolumes);
             archive.pack(file);
             print(
                     new BackupFile.Summary(
-                            new BackupFile(file).verify().bytes(),
+                            Files.size(file),
                             summary.kaptanFormat(),
                             summary.revision(),
                             summary.keys()),
                     archive.state());
-            System.out.printf(
-                    "It includes the volumes of this host, unencrypted: %d.%n",
-                    VolumeData.count(archive.directory()));
+            if (withVolumes) {
+                System.out.printf(
+                        "It includes the volumes of this host, unencrypted: %d.%n",
+                        VolumeData.count(archive.directory()));
+            }
         }
     }
 

@@ -2,7 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.store.StoreSnapshotRepository;
+import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

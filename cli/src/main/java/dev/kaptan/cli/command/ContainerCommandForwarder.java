@@ -102,12 +102,24 @@ record ContainerCommandForwarder(ParseResult parsed) {
                 levels().flatMap(level -> level.matchedArgs().stream())
                         .filter(ContainerCommandForwarder::isFile)
                         .toList();
-        if (command.equals("backup")) {
-            var file = parsed.subcommand().<Path>matchedPositionalValue(0, null);
-            var staged = stage(container, parsed.subcommand().matchedPositional(0), arguments);
+        var invoked = parsed.subcommand().commandSpec().userObject();
+        var export =
+                invoked instanceof SnapshotCommand snapshot && snapshot.isExport()
+                        ? snapshot
+                        : null;
+        var output =
+                command.equals("backup")
+                        ? parsed.subcommand().matchedPositional(0)
+                        : export == null ? null : parsed.subcommand().matchedPositional(1);
+        if (output != null) {
+            var staged = stage(container, output, arguments);
+            var passphrase = export == null ? null : export.readPassphrase();
+            if (passphrase != null) {
+                replacePassphraseFile(arguments, PassphraseOptions.forward(passphrase, container));
+            }
             int code = container.run(arguments);
             if (code == 0) {
-                container.download(staged, file);
+                container.download(staged, Path.of(output.originalStringValues().getLast()));
             }
             return code;
         }
@@ -119,6 +131,15 @@ record ContainerCommandForwarder(ParseResult parsed) {
             }
         }
         return container.run(arguments);
+    }
+
+    private static void replacePassphraseFile(List<String> arguments, String replacement) {
+        int at = arguments.indexOf(PassphraseOptions.FLAG);
+        if (at >= 0) {
+            arguments.subList(at, at + 2).clear();
+        }
+        arguments.removeIf(each -> each.startsWith(PassphraseOptions.FLAG + "="));
+        arguments.add(replacement);
     }
 
     private static boolean isFile(ArgSpec argument) {

@@ -11,6 +11,7 @@ import dev.kaptan.standalone.engine.StoppedNodeCleaner;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.volumes.PodPauser;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,6 +77,7 @@ final class DownCommand implements Callable<Integer> {
             return;
         }
         try (var _ = DataDirectory.open(cluster.directory())) {
+            new PodPauser(cluster.layout()).resume();
             var engine = EngineSelector.forRemoval(cluster.directory(), null);
             try {
                 if (engine.mayBeRunning()) {

@@ -61,7 +61,7 @@ final class RestartCommand implements Callable<Integer> {
                         ? code
                         : start(
                                 new UpCommand(options)::call,
-                                () -> container.up(previous, Set.of()));
+                                () -> container.up(previous, Set.of(), List::of));
             }
         }
         if (config.isSet(

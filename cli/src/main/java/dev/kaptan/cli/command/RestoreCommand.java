@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.config.ServiceNetwork;
@@ -11,17 +12,17 @@ import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
-import dev.kaptan.standalone.store.BackupArchive;
+import dev.kaptan.standalone.snapshot.NewClusterIdentity;
+import dev.kaptan.standalone.snapshot.SavedCluster;
+import dev.kaptan.standalone.snapshot.SnapshotRestorer;
+import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.standalone.store.BackupEncryptionKeys;
-import dev.kaptan.standalone.store.StoreSnapshotRepository;
 import dev.kaptan.standalone.volumes.VolumeData;
-import dev.kaptan.standalone.volumes.VolumeReconciler;
-import dev.kaptan.state.backup.BackupFile;
-import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 import dev.kaptan.state.restore.RestoredClusterState;
 
@@ -36,7 +37,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -50,12 +50,15 @@ import java.util.concurrent.Callable;
         name = "restore",
         description = {
             "Restore the store and the volumes of a stopped cluster from a backup.",
+            "A new data directory also gets its node names and options.",
             "Resource versions never go backwards."
         },
         footer = "  kaptan down && kaptan restore cluster.backup --force")
 public final class RestoreCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", description = "File that kaptan backup wrote")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "File that kaptan backup or kaptan snapshot export wrote")
     private Path file = Path.of("");
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
@@ -91,6 +94,8 @@ public final class RestoreCommand implements Callable<Integer> {
                     "Confirm that the other control plane nodes are permanently gone or reset")
     private boolean alone;
 
+    @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (bump < 0) {
@@ -102,7 +107,9 @@ public final class RestoreCommand implements Callable<Integer> {
             } else {
                 var cluster = selector.cluster();
                 cluster.requireStopped();
-                restoreCluster(cluster.directory());
+                var saved = SavedCluster.read(file);
+                passphrase.unlock(saved);
+                restoreCluster(cluster, saved);
                 System.out.println(
                         "Run " + cluster.command("up") + " to start the restored cluster.");
             }
@@ -110,77 +117,77 @@ public final class RestoreCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void restoreCluster(Path directory) throws IOException, InterruptedException {
-        try (var held = DataDirectory.open(directory)) {
+    private void restoreCluster(ClusterHandle cluster, SavedCluster saved)
+            throws IOException, InterruptedException {
+        try (var held = DataDirectory.open(cluster.directory())) {
             if (!alone) {
                 ControlPlaneConfig.requireSingleNode(
                         held.path(),
                         "a restore would create a second cluster; use --alone if this node is the"
                                 + " only one left");
             }
-            if (BackupArchive.isArchive(file)) {
-                try (var archive = new BackupArchive(held.path())) {
-                    archive.unpack(file);
-                    restoreCluster(held.path(), archive.state(), archive.directory());
-                }
-            } else {
-                restoreCluster(held.path(), file, snapshotWithVolumes());
-            }
+            new VolumeData(held.path()).replacer().finish();
+            int members = new StoreTopology(held.path()).members();
+            requireReplaceable(held.path(), StoreMember.directories(members));
+            restoreCluster(cluster, saved, members);
         }
     }
 
-    /** Returns the snapshot whose state the file is, if that has saved volumes. */
-    private @Nullable Path snapshotWithVolumes() {
-        var parent = file.toAbsolutePath().resolveSibling("");
-        return file.endsWith("state")
-                        && parent.resolveSibling("").endsWith("snapshots")
-                        && VolumeData.isSavedIn(parent)
-                ? parent
-                : null;
-    }
-
-    private void restoreCluster(Path directory, Path state, @Nullable Path savedVolumes)
+    private void restoreCluster(ClusterHandle cluster, SavedCluster saved, int members)
             throws IOException, InterruptedException {
+        var directory = cluster.directory();
         var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
-        var volumes = new VolumeData(directory);
-        var staged = volumes.replacer();
-        staged.finish();
-        var topology = new StoreTopology(directory);
-        int members = topology.members();
-        var names = new ArrayList<>(StoreMember.directories(members));
-        requireReplaceable(directory, names);
-        var backup = new BackupFile(state).read();
-        long revision = backup.revision();
-        var reconciler = new VolumeReconciler(directory, backup, savedVolumes);
-        var needed = BackupEncryptionKeys.of(backup.view());
-        var restored =
-                stage(
-                        staged,
-                        names,
-                        backup,
-                        name,
-                        new StoreSnapshotRepository(directory).stoppedStoreRevision());
-        try {
-            if (savedVolumes != null) {
-                names.addAll(volumes.stage(savedVolumes));
-            }
-            createKeysOfNewDirectory(directory, needed);
-            staged.commit(names);
-        } finally {
-            volumes.replacer().finish();
+        long revision = saved.store().revision();
+        var needed = BackupEncryptionKeys.of(saved.store().view());
+        var restorer = new SnapshotRestorer(directory);
+        boolean isNew =
+                !cluster.layout().hasStore()
+                        && !Files.exists(cluster.layout().storeCreated())
+                        && !cluster.hasSharedControlPlane();
+        var origin = isNew ? adoptIdentity(cluster, saved) : checkIdentity(cluster, saved);
+        createKeysOfNewDirectory(directory, needed);
+        long minRevision = new StoreSnapshotRepository(directory).stoppedStoreRevision();
+        var result =
+                restorer.replace(
+                        saved,
+                        origin,
+                        bump == 0 ? 0 : Math.max(bump, minRevision + 1 - revision),
+                        name);
+        report(result.state(), revision);
+        if (result.volumes() > 0) {
+            System.out.printf("Restored volumes: %d.%n", result.volumes());
         }
-        report(restored, revision);
-        if (savedVolumes != null) {
-            System.out.printf("Restored volumes: %d.%n", VolumeData.count(savedVolumes));
-        }
-        reconciler.reconcile().forEach(System.out::println);
-        restoreServiceNetwork(directory, ServiceNetwork.read(backup.view()::value));
-        topology.record(members);
+        result.notes().forEach(System.out::println);
+        restoreServiceNetwork(directory, saved.services());
+        new StoreTopology(directory).record(members);
         var plane = ControlPlaneConfig.read(directory);
         if (plane != null) {
             plane.asSingleMember(name).write(directory);
         }
         reportMissingKeys(directory, needed);
+    }
+
+    /** Runs before the store is written, so that a crash leaves none without its identity. */
+    private static SnapshotManifest adoptIdentity(ClusterHandle cluster, SavedCluster saved)
+            throws IOException, InterruptedException {
+        var origin = new NewClusterIdentity(cluster.directory(), cluster.name()).adopt(saved);
+        restoreServiceNetwork(cluster.directory(), saved.services());
+        NewClusterIdentity.omittedOptions(origin).forEach(System.out::println);
+        return origin;
+    }
+
+    private static SnapshotManifest checkIdentity(ClusterHandle cluster, SavedCluster saved)
+            throws IOException {
+        var origin = saved.identity(cluster.directory().toString());
+        if (!Files.exists(cluster.layout().metadata()) && !cluster.hasSharedControlPlane()) {
+            new NewClusterIdentity(cluster.directory(), cluster.name()).adoptNodeName(origin);
+        }
+        if (saved.hasKnownNodes()) {
+            var restorer = new SnapshotRestorer(cluster.directory());
+            restorer.requireSameNodes(origin);
+            restorer.addMissingNodes(origin);
+        }
+        return origin;
     }
 
     /** A start creates no keys beside a store. An encryption key that is needed must be copied. */
@@ -198,11 +205,18 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    /** Adopts the backup's Service CIDR, so that Services keep their IPs. */
-    private static void restoreServiceNetwork(Path directory, @Nullable ServiceNetwork network)
+    /** Adopts the backup's Service CIDR, if it is free, so that Services keep their IPs. */
+    private static void restoreServiceNetwork(Path directory, @Nullable ServiceNetwork restored)
             throws IOException, InterruptedException {
         var choice = ServiceCidrAllocator.of(directory);
+        var network = restored == null ? null : choice.chooseFor(restored);
         if (network != null && !network.equals(choice.saved())) {
+            if (!network.equals(restored)) {
+                System.out.printf(
+                        "Another cluster on this host has the backup's Service CIDR, so the"
+                                + " Services move to %s.%n",
+                        network.services());
+            }
             var ranges = choice.release();
             if (!ranges.isEmpty()) {
                 new LeftoverServiceRulesCleaner(directory, ranges)
@@ -247,7 +261,12 @@ public final class RestoreCommand implements Callable<Integer> {
                             + " is not empty and contains no store: choose a new or empty"
                             + " --member-dir");
         }
-        if (BackupArchive.isArchive(file)) {
+        var saved = SavedCluster.read(file);
+        if (saved.isExport()) {
+            throw new IllegalArgumentException(
+                    file + " is an export, which only a cluster can take");
+        }
+        if (saved.archive() != null && !saved.archive().trees().isEmpty()) {
             throw new IllegalArgumentException(
                     file
                             + " includes volumes, which a member cannot take: extract its store"
@@ -255,11 +274,12 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         DurableFiles.createDirectories(parent);
         var names = List.of(directory.getFileName().toString());
-        var staged = new AtomicDirectoryReplacer(parent, names);
+        var staged = new AtomicDirectoryReplacer(parent, names, VolumeData::remove);
         staged.finish();
         requireReplaceable(parent, names);
-        var backup = new BackupFile(file).read();
-        var restored = stage(staged, names, backup, token, 0);
+        var backup = saved.store();
+        var restored = RestoredClusterState.of(backup, bump, token);
+        restored.write(staged.stage(names.getFirst()));
         staged.commit(names);
         report(restored, backup.revision());
     }
@@ -275,26 +295,6 @@ public final class RestoreCommand implements Callable<Integer> {
                                 + ".replaced");
             }
         }
-    }
-
-    /**
-     * Stages the backup as the named member directories.
-     *
-     * @param minRevision the highest revision used so far, which the restored store must not reuse
-     */
-    private RestoredClusterState stage(
-            AtomicDirectoryReplacer staged,
-            List<String> names,
-            MvccStore backup,
-            String newToken,
-            long minRevision)
-            throws IOException {
-        long revisionBump = bump == 0 ? 0 : Math.max(bump, minRevision + 1 - backup.revision());
-        var member = RestoredClusterState.of(backup, revisionBump, newToken);
-        for (var name : names) {
-            member.write(staged.stage(name));
-        }
-        return member;
     }
 
     private static void report(RestoredClusterState member, long backupRevision) {

@@ -1,13 +1,20 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.config.EtcdOptions;
+import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.store.StoreSnapshotRepository;
+import dev.kaptan.standalone.snapshot.SnapshotExporter;
+import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.state.client.StoreClient;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,12 +35,14 @@ import java.util.concurrent.Callable;
         name = "snapshot",
         description = {
             "Save and load named states of a cluster: its objects and its volumes.",
-            "A snapshot can be loaded any number of times, whether the cluster is running or not."
+            "A snapshot can be loaded any number of times, whether the cluster is running or not.",
+            "Export writes the current state to a file, from which kaptan up --from starts clones."
         },
         footer = {
             "  kaptan snapshot save clean",
             "  kaptan snapshot load clean",
-            "  kaptan snapshot list"
+            "  kaptan snapshot list",
+            "  kaptan snapshot export prepared.kaptan --images"
         })
 public final class SnapshotCommand implements Callable<Integer> {
 
@@ -41,7 +50,8 @@ public final class SnapshotCommand implements Callable<Integer> {
         SAVE,
         LOAD,
         LIST,
-        DELETE;
+        DELETE,
+        EXPORT;
 
         @Override
         public String toString() {
@@ -49,28 +59,44 @@ public final class SnapshotCommand implements Callable<Integer> {
         }
     }
 
-    @Parameters(index = "0", paramLabel = "save|load|list|delete", description = "What to do")
+    @Parameters(
+            index = "0",
+            paramLabel = "save|load|list|delete|export",
+            description = "What to do")
     private Action action = Action.LIST;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Name of the snapshot")
+            description = "Name of the snapshot, or the file to export to")
     private String name = "";
 
     @Option(names = "--without-volumes", description = "Save only the objects, and pause no Pod")
     private boolean withoutVolumes;
 
+    @Option(names = "--images", description = "Also export the images that the objects name")
+    private boolean images;
+
+    @Option(names = "--no-passphrase", description = "Export the Secrets unencrypted")
+    private boolean noPassphrase;
+
+    @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
+
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
         cluster.requireNotJoined("holds the state");
         if (action != Action.LIST && name.isEmpty()) {
             throw new IllegalArgumentException(
-                    "specify a name: kaptan snapshot " + action + " NAME");
+                    isExport()
+                            ? "specify a file: kaptan snapshot export FILE"
+                            : "specify a name: kaptan snapshot " + action + " NAME");
+        }
+        if (!isExport() && (images || noPassphrase || passphrase.hasFile())) {
+            throw new IllegalArgumentException("--images and the passphrase apply only to export");
         }
         DataDirectoryMarker.claimExisting(cluster.directory());
         if (!Files.exists(cluster.layout().snapshots())) {
@@ -78,10 +104,43 @@ public final class SnapshotCommand implements Callable<Integer> {
         }
         boolean usesStore = action == Action.SAVE || action == Action.LOAD;
         System.out.println(
-                usesStore && !cluster.state().isStopped()
-                        ? inCluster(cluster)
-                        : onDisk(cluster.directory()));
+                usesStore && !cluster.state().isStopped() ? inCluster(cluster) : onDisk(cluster));
         return 0;
+    }
+
+    boolean isExport() {
+        return action == Action.EXPORT;
+    }
+
+    /** Returns null if the user has declined one. */
+    @Nullable String readPassphrase() throws IOException {
+        if (noPassphrase && passphrase.hasFile()) {
+            throw new IllegalArgumentException(
+                    "--no-passphrase and --passphrase-file are mutually exclusive");
+        }
+        return noPassphrase ? null : passphrase.read(true);
+    }
+
+    private String export(ClusterHandle cluster) throws IOException, InterruptedException {
+        var directory = cluster.directory();
+        if (EtcdOptions.endpoints(new ConfigFile(directory).read()) != null) {
+            throw new IllegalArgumentException(
+                    "this cluster uses an external etcd, which cannot be exported");
+        }
+        var exporter =
+                new SnapshotExporter(
+                        directory,
+                        readPassphrase(),
+                        images ? ImageCommand.runningEngine(cluster) : null);
+        if (cluster.state().isStopped()) {
+            try (var _ = DataDirectory.open(directory)) {
+                return exporter.export(Path.of(name), null, !withoutVolumes);
+            }
+        }
+        cluster.requireRunning();
+        try (var store = StoreClient.of(new StoreEndpointsFile(directory).read())) {
+            return exporter.export(Path.of(name), store, !withoutVolumes);
+        }
     }
 
     private String inCluster(ClusterHandle cluster) throws IOException {
@@ -93,13 +152,15 @@ public final class SnapshotCommand implements Callable<Integer> {
                 action == Action.SAVE && withoutVolumes ? "save-objects" : action.toString(), name);
     }
 
-    private String onDisk(Path directory) throws IOException {
+    private String onDisk(ClusterHandle cluster) throws IOException, InterruptedException {
+        var directory = cluster.directory();
         var snapshots = new StoreSnapshotRepository(directory);
         try (var _ = Platform.current().createPrivateFiles()) {
             return switch (action) {
                 case LIST -> snapshots.list();
                 case DELETE -> snapshots.delete(name);
-                case SAVE -> snapshots.save(name, !withoutVolumes);
+                case SAVE -> snapshots.save(name, null, !withoutVolumes);
+                case EXPORT -> export(cluster);
                 case LOAD -> load(directory, snapshots);
             };
         }

@@ -7,6 +7,7 @@ import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.container.OuterEngineSelector;
 import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -24,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Starts a cluster in the background and waits until it is ready. */
@@ -40,12 +44,22 @@ import java.util.concurrent.Callable;
         footer = {
             "  kaptan up",
             "  kaptan up --engine simulated --nodes 3",
-            "  kaptan up --name staging --manifests ./deploy"
+            "  kaptan up --name staging --manifests ./deploy",
+            "  kaptan up --name test-1 --from prepared.kaptan"
         },
         modelTransformer = ConfigFlags.class)
 final class UpCommand implements Callable<Integer> {
 
     @Mixin private StartOptions options;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "Create the cluster as a clone of one that kaptan snapshot export has saved")
+    private @Nullable Path from;
+
+    @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
 
     UpCommand() {
         this(new StartOptions());
@@ -63,9 +77,22 @@ final class UpCommand implements Callable<Integer> {
                     "this host is a node of another cluster: %s starts it, and %s leaves that cluster"
                             .formatted(cluster.command("join"), cluster.command("reset")));
         }
-        var outerEngine = new OuterEngineSelector(cluster).select(requestedEngine(cluster));
+        var source =
+                from == null
+                        ? null
+                        : CloneSource.read(from, passphrase, cluster, options.settings());
+        var engine = requestedEngine(cluster);
+        if (source != null
+                && source.isSimulated()
+                && !options.settings().containsKey(ClusterSetting.ENGINE)) {
+            engine = ClusterMetadata.SIMULATED;
+        }
+        var outerEngine = new OuterEngineSelector(cluster).select(engine);
         if (outerEngine != null) {
-            return upInContainer(cluster, outerEngine);
+            return upInContainer(cluster, outerEngine, source);
+        }
+        if (source != null) {
+            source.create(cluster, options.settings());
         }
         var state = new ClusterLauncher(cluster, System.out).stateBeforeStart();
         if (state.isStopped()) {
@@ -86,10 +113,14 @@ final class UpCommand implements Callable<Integer> {
                 : new ConfigFile(cluster.directory()).readIfMarked().get(ClusterSetting.ENGINE);
     }
 
-    private int upInContainer(ClusterHandle cluster, String engine)
+    private int upInContainer(ClusterHandle cluster, String engine, @Nullable CloneSource source)
             throws IOException, InterruptedException {
         try (var container = new ContainerCluster(cluster, engine)) {
-            int code = container.up(options.config(), options.settings().keySet());
+            int code =
+                    container.up(
+                            options.config(),
+                            options.settings().keySet(),
+                            () -> source == null ? List.of() : source.forward(container));
             if (code == 0 && options.isForeground()) {
                 var stop = new StopSignal();
                 stop.installShutdownHook();

@@ -66,7 +66,7 @@ class TestPresetsContractTest {
 
         @Override
         KubernetesClient connect() {
-            cluster = new JunitClusterProvider().start(0, true, Set.of(), "", "ipv4");
+            cluster = new JunitClusterProvider().start(0, true, Set.of(), "", "ipv4", null, null);
             return KubernetesClientFactory.open(
                     new Credentials.Explicit(cluster.url("contract", null), null, null, null, null),
                     "contract");

@@ -2,12 +2,17 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.agent.probe.PauseLease;
 import dev.kaptan.cli.cluster.TestCluster;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.lifecycle.PodContainers;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 
 /** Tests that a running Pod returns to the data that it had when a snapshot was saved. */
 @NeedsEngine
@@ -45,7 +50,7 @@ class VolumeSnapshotIT {
             """;
 
     @Test
-    void aPodIsPausedForTheCopyAndRestartedOnTheSavedData() {
+    void aPodIsPausedForTheCopyAndRestartedOnTheSavedData() throws IOException {
         try (var cluster = LaunchedCluster.up(1)) {
             cluster.apply(WRITER).orThrow();
             exec(
@@ -67,6 +72,15 @@ class VolumeSnapshotIT {
             cluster.launcher("snapshot", "load", "one").orThrow();
 
             assertThat(exec(cluster, "cat /data/value")).isEqualTo("saved");
+
+            // What a backup leaves behind if it is killed during the copy.
+            var layout = new DataDirectoryLayout(cluster.dataDirectory());
+            var containers = new PodContainers(layout);
+            var running = containers.running(layout.podUids());
+            new PauseLease(layout.nodeDirectories().resolve("node-1"), InstantSource.system())
+                    .hold(running);
+            assertThat(containers.setPaused(running, true)).isTrue();
+            assertThat(exec(cluster, "echo resumed")).isEqualTo("resumed");
         }
     }
 

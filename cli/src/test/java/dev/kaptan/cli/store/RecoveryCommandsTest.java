@@ -9,19 +9,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.process.ExistingClusterCheck;
-import dev.kaptan.standalone.store.BackupArchive;
-import dev.kaptan.standalone.store.StoreSnapshotRepository;
-import dev.kaptan.standalone.volumes.VolumeData;
-import dev.kaptan.state.client.StoreBackup;
+import dev.kaptan.standalone.snapshot.BackupArchive;
+import dev.kaptan.standalone.snapshot.SnapshotWriter;
+import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
+import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,9 +146,8 @@ class RecoveryCommandsTest {
 
     private Path backUp() throws Exception {
         var file = directory.resolve("backup");
-        try (var archive = new BackupArchive(data)) {
-            StoreBackup.take(new MemberDataDirectory(data.resolve("state")), archive.state());
-            new VolumeData(data).copyTo(archive.directory());
+        try (var archive = BackupArchive.in(data)) {
+            new SnapshotWriter(data).write(archive.directory(), null, true);
             archive.pack(file);
         }
         return file;
@@ -197,5 +199,34 @@ class RecoveryCommandsTest {
                         })
                 .hasMessageContainingAll(
                         "the cluster exists", Path.of(lost).getFileName().toString(), "restore");
+    }
+
+    /** Earlier releases wrote neither a manifest nor any entry but these two. */
+    @Test
+    void aBackupAndASnapshotWithoutAManifestStillLoad() throws Exception {
+        snapshot("save", "one");
+        Files.delete(data.resolve("snapshots/one/snapshot.json"));
+        var file = directory.resolve("old");
+        ExternalCommand.of(
+                        "tar",
+                        "--xattrs",
+                        "--create",
+                        "--format=posix",
+                        "--sparse",
+                        "--file=" + file,
+                        "state",
+                        "nodes")
+                .in(data.resolve("snapshots/one"))
+                .run(Duration.ofMinutes(1))
+                .orThrow();
+        Files.write(file, Sha256.of(Files.readAllBytes(file)), StandardOpenOption.APPEND);
+
+        Files.writeString(volume.resolve("rows"), "later");
+        snapshot("load", "one");
+        assertThat(volume.resolve("rows")).hasContent("saved");
+
+        Files.writeString(volume.resolve("rows"), "later");
+        assertThat(run(data, new RestoreCommand(), file.toString(), "--force")).isZero();
+        assertThat(volume.resolve("rows")).hasContent("saved");
     }
 }

@@ -8,9 +8,13 @@ import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SecretsCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
-import dev.kaptan.standalone.store.StoreSnapshotRepository;
+import dev.kaptan.standalone.snapshot.SnapshotExporter;
+import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
+import dev.kaptan.state.client.StoreClient;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -34,6 +38,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -267,5 +272,30 @@ class StoreSnapshotRepositoryTest {
         cluster.start();
         snapshots.delete("keys");
         assertThat(snapshots.names()).doesNotContain("keys");
+    }
+
+    @Test
+    void aClusterInMemoryStartsFromAnExport() throws Exception {
+        write("exported");
+        var file = directory.resolve("export");
+        try (var store =
+                StoreClient.of(
+                        cluster.options()
+                                .store(
+                                        new ClusterPki(
+                                                cluster.options().dataDirectory(),
+                                                Clock.systemUTC())))) {
+            new SnapshotExporter(cluster.options().dataDirectory(), null, null)
+                    .export(file, store, false);
+        }
+
+        try (var clone = KaptanCluster.builder().from(file).start()) {
+            var client = clone.client();
+            assertThat(client.configMaps().withName("state").get().getData())
+                    .containsEntry("value", "exported");
+            assertThat(client.nodes().list().getItems()).hasSize(1);
+            assertThat(client.services().withName("kubernetes").get().getSpec().getClusterIP())
+                    .isEqualTo(cluster.options().services().apiIp());
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
+import dev.kaptan.cluster.snapshot.ExportedObjects;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
@@ -26,6 +27,7 @@ import dev.kaptan.plugin.scheduler.SchedulerPlugin;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -58,6 +60,7 @@ public final class ClusterBuilder {
     private @Nullable Integer simulatedNodes;
     private KubernetesRelease release = KubernetesRelease.DEFAULT;
     private ClusterIpFamily family = ClusterIpFamily.IPV4;
+    private @Nullable ExportedObjects exported;
     private int port;
     private boolean customResourcesOnly;
 
@@ -88,6 +91,23 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder ipFamily(String name) {
         family = ClusterIpFamily.parse(name);
+        return this;
+    }
+
+    /**
+     * Starts with the objects in a file of {@code kaptan snapshot export}. The cluster has the
+     * file's Service ranges and at least its number of nodes, which are simulated. Its volume data,
+     * images and other options do not apply. A passphrase is read from {@code KAPTAN_PASSPHRASE}.
+     *
+     * @throws IllegalArgumentException if the file is unusable, or the passphrase missing or wrong
+     */
+    public ClusterBuilder from(Path file) {
+        return from(file, null);
+    }
+
+    /** Like {@link #from(Path)}, with the passphrase of the file's Secrets unless it is null. */
+    public ClusterBuilder from(Path file, @Nullable String passphrase) {
+        exported = ExportedObjects.read(file, passphrase);
         return this;
     }
 
@@ -223,7 +243,23 @@ public final class ClusterBuilder {
                         disabled,
                         Plugins.of(plugins));
         var chosen = backend == null ? inMemoryBackend() : backend;
+        if (exported != null) {
+            load(exported, chosen);
+        }
         return new KaptanCluster(chosen, selection, components(chosen, selection));
+    }
+
+    private void load(ExportedObjects objects, Backend chosen) {
+        if (!(chosen instanceof InMemoryBackend memory)) {
+            throw new IllegalArgumentException("only a cluster in memory starts from a file");
+        }
+        memory.load(objects);
+        if (!customResourcesOnly) {
+            simulatedNodes =
+                    Math.max(
+                            Objects.requireNonNullElse(simulatedNodes, 0),
+                            objects.manifest().nodes());
+        }
     }
 
     private Set<String> genericControllers() {

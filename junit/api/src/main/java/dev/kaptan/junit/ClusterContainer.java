@@ -13,6 +13,10 @@ record ClusterContainer(String kubeconfig, ClusterRule stop) {
                     "a cluster with real containers enforces RBAC and runs all components: omit"
                             + " rbac and without");
         }
+        if (options.file != null) {
+            throw new IllegalArgumentException(
+                    "a cluster with real containers cannot start from a file: omit from");
+        }
         if (!options.ipFamily.equals("ipv4")) {
             throw new IllegalArgumentException(
                     "a cluster in a container has only IPv4: omit ipFamily");

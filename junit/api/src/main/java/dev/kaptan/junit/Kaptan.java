@@ -88,7 +88,9 @@ public final class Kaptan implements AutoCloseable {
                             options.rbac,
                             options.disabled,
                             options.kubernetesVersion,
-                            options.ipFamily),
+                            options.ipFamily,
+                            options.file,
+                            options.passphrase),
                     null);
         }
         var container = ClusterContainer.start(options);

@@ -1,5 +1,8 @@
 package dev.kaptan.junit;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +20,7 @@ public final class KaptanOptions {
 
     /** One node, RBAC enforced, and all components running. */
     public static final KaptanOptions DEFAULT =
-            new KaptanOptions(1, true, Set.of(), "", "ipv4", false);
+            new KaptanOptions(1, true, Set.of(), "", "ipv4", false, null, null);
 
     private static final int MAX_NODES = 1000;
 
@@ -30,6 +33,8 @@ public final class KaptanOptions {
 
     final String ipFamily;
     final boolean containers;
+    final @Nullable Path file;
+    final @Nullable String passphrase;
 
     private KaptanOptions(
             int nodes,
@@ -37,7 +42,11 @@ public final class KaptanOptions {
             Set<String> disabled,
             String kubernetesVersion,
             String ipFamily,
-            boolean containers) {
+            boolean containers,
+            @Nullable Path file,
+            @Nullable String passphrase) {
+        this.file = file;
+        this.passphrase = passphrase;
         this.ipFamily = ipFamily;
         this.containers = containers;
         this.nodes = nodes;
@@ -57,7 +66,33 @@ public final class KaptanOptions {
         if (nodes < 0 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
         }
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+    }
+
+    /**
+     * Starts with the objects in a file of {@code kaptan snapshot export}, and with at least its
+     * number of simulated nodes. Its Service ranges and IP families apply; its volume data, images
+     * and other options do not. A passphrase is read from the variable {@code KAPTAN_PASSPHRASE}.
+     *
+     * @param file the export; an unusable one makes {@link Kaptan#start(KaptanOptions)} fail
+     * @return the changed options
+     */
+    public KaptanOptions from(Path file) {
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, null);
+    }
+
+    /**
+     * Like {@link #from(Path)}, with a passphrase.
+     *
+     * @param file the export
+     * @param passphrase that of its Secrets
+     * @return the changed options
+     */
+    public KaptanOptions from(Path file, String passphrase) {
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
     }
 
     /**
@@ -67,7 +102,8 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withRbac(boolean rbac) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
     }
 
     /**
@@ -79,7 +115,8 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withKubernetesVersion(String kubernetesVersion) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
     }
 
     /**
@@ -90,7 +127,8 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withIpFamily(String ipFamily) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
     }
 
     /**
@@ -105,7 +143,14 @@ public final class KaptanOptions {
         var all = new HashSet<>(disabled);
         all.addAll(List.of(components));
         return new KaptanOptions(
-                nodes, rbac, Set.copyOf(all), kubernetesVersion, ipFamily, containers);
+                nodes,
+                rbac,
+                Set.copyOf(all),
+                kubernetesVersion,
+                ipFamily,
+                containers,
+                file,
+                passphrase);
     }
 
     /**
@@ -120,6 +165,7 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withContainers(boolean containers) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, ipFamily, containers);
+        return new KaptanOptions(
+                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
     }
 }

@@ -74,6 +74,13 @@ public @interface KaptanTest {
     String ipFamily() default "ipv4";
 
     /**
+     * See {@link KaptanOptions#from(java.nio.file.Path)}.
+     *
+     * @return a file in a directory of the class path, or else its path; empty for a new cluster
+     */
+    String from() default "";
+
+    /**
      * See {@link KaptanOptions#without}.
      *
      * @return the components that do not run, such as {@code deployment-controller}

@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -77,7 +79,7 @@ final class TestClassCluster {
         if (running == null) {
             running =
                     Kaptan.start(
-                            KaptanOptions.DEFAULT
+                            baseOptions()
                                     .withNodes(requested.nodes())
                                     .withRbac(requested.rbac())
                                     .withContainers(requested.containers())
@@ -96,6 +98,17 @@ final class TestClassCluster {
             throw manifestFailure;
         }
         return running;
+    }
+
+    private KaptanOptions baseOptions() {
+        if (requested.from().isEmpty()) {
+            return KaptanOptions.DEFAULT;
+        }
+        var resource = testClass.getResource("/" + requested.from());
+        return KaptanOptions.DEFAULT.from(
+                resource != null && resource.getProtocol().equals("file")
+                        ? Path.of(URI.create(resource.toString()))
+                        : Path.of(requested.from()));
     }
 
     /** Closes the cluster that a class has started, if any, and restores the default clients. */

@@ -13,6 +13,9 @@ import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.testcluster.node.ContainerRules;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
 import java.util.Set;
 
 /** The entry point that kaptan-junit calls across its class loader boundary. */
@@ -26,13 +29,18 @@ public final class JunitClusterProvider implements ClusterProvider {
             boolean rbac,
             Set<String> disabled,
             String kubernetesVersion,
-            String ipFamily) {
+            String ipFamily,
+            @Nullable Path file,
+            @Nullable String passphrase) {
         var family = ClusterIpFamily.parse(ipFamily);
         var release =
                 kubernetesVersion.isEmpty()
                         ? KubernetesRelease.DEFAULT
                         : KubernetesRelease.parse(kubernetesVersion);
         var builder = KaptanCluster.builder().simulatedNodes(nodes).disable(disabled);
+        if (file != null) {
+            builder.from(file, passphrase);
+        }
         var containerRules = new ContainerRules();
         var listener = HttpListener.onLoopback();
         try {
@@ -45,6 +53,9 @@ public final class JunitClusterProvider implements ClusterProvider {
                             builder,
                             containerRules);
             cluster.enableComponents();
+            if (file != null) {
+                cluster.nodes(); // no request will ask for the components that its objects need
+            }
             return new JunitCluster(cluster, containerRules, listener, defaultClients);
         } catch (RuntimeException | Error failure) {
             listener.close();

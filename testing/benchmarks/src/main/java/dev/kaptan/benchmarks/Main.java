@@ -10,6 +10,7 @@ import dev.kaptan.benchmarks.network.ServiceProxyBenchmark;
 import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
+import dev.kaptan.benchmarks.servers.CloneBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
@@ -53,6 +54,7 @@ import picocli.CommandLine.ScopeType;
             PodStartupBenchmark.class,
             IdleProcessBenchmark.class,
             VolumeSnapshotBenchmark.class,
+            CloneBenchmark.class,
             EtcdBenchmark.class,
             PartitionBenchmark.class,
             SchedulerLoopBenchmark.class,

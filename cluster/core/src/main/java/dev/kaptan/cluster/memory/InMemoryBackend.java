@@ -23,6 +23,7 @@ import dev.kaptan.cluster.component.ComponentClients;
 import dev.kaptan.cluster.component.ServiceSetup;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.Telemetry;
+import dev.kaptan.cluster.snapshot.ExportedObjects;
 import dev.kaptan.controller.ControllerSettings;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.net.ClusterIpFamily;
@@ -70,7 +71,8 @@ public final class InMemoryBackend implements Backend {
     private static final int TERMINATED_POD_THRESHOLD = 12_500;
 
     private final AdvanceableClock clock;
-    private final InMemoryServerSettings settings;
+    private volatile InMemoryServerSettings settings;
+    private volatile boolean loaded;
     private final Instrumentation instrumentation;
     private final InMemoryKeyValueStore memory;
     private final InProcessAdapter transport = new InProcessAdapter();
@@ -103,6 +105,20 @@ public final class InMemoryBackend implements Backend {
     /** Has the API server listen on a port from its start, rather than on any once it is asked. */
     public synchronized void listenOn(int port) {
         httpsPort = port;
+    }
+
+    /** Adds the objects of an export and adopts its Service ranges. Call this before the start. */
+    public void load(ExportedObjects exported) {
+        loaded = true;
+        var range = exported.manifest().serviceCidr();
+        if (range != null) {
+            settings = settings.withServiceCidr(exported.manifest().family().serviceRanges(range));
+        }
+        exported.values()
+                .forEach((key, value) -> {
+                    var builtIn = memory.get(key);
+                    memory.put(key, value, builtIn == null ? 0 : builtIn.modRevision());
+                });
     }
 
     /** Discards old revisions, as kube-apiserver does. */
@@ -149,7 +165,8 @@ public final class InMemoryBackend implements Backend {
                 stop.own(
                         new InMemoryApiServer(
                                 settings.with(plugins), instrumentation.store(memory), webhooks));
-        if (plugins.all().isEmpty()) { // a plugin may add roles, which other clusters must not get
+        // A plugin or an export may add roles, which other clusters must not get.
+        if (plugins.all().isEmpty() && !loaded) {
             BootstrapObjectCache.fillFrom(memory);
         }
         synchronized (this) {

@@ -59,7 +59,7 @@ public record ClusterOptions(
     public static final int DEFAULT_PORT = 6443;
     public static final int DEFAULT_STATE_PORT = 2379;
 
-    private static final int MAX_NODES = 50;
+    public static final int MAX_NODES = 50;
     private static final boolean LINUX = Platform.current().isContainerHost();
 
     public ClusterOptions {

@@ -10,6 +10,7 @@ import dev.kaptan.standalone.engine.NodeEngine;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
@@ -37,6 +38,11 @@ public record NamedClusterInitializer(Path dataDirectory) {
      */
     public void prepare(String name, Map<ClusterSetting, String> flags) throws IOException {
         ClusterMetadata.update(dataDirectory, metadata -> metadata.withName(name));
+        assignPorts(flags);
+    }
+
+    /** Assigns the ports as {@link #prepare} does, to a cluster that need not have a name. */
+    public void assignPorts(Map<ClusterSetting, String> flags) throws IOException {
         var file = new ConfigFile(dataDirectory);
         var stored = file.read();
         if (stored.isSet(ClusterSetting.PORT)) {
@@ -47,6 +53,10 @@ public record NamedClusterInitializer(Path dataDirectory) {
         // Hold the lock until the ports are saved, so that concurrent starts choose different
         // ports.
         var lock = dataDirectory.resolveSibling(LOCK);
+        if (!Files.isWritable(lock.resolveSibling(""))) {
+            file.write(withFreePorts(stored).with(ports));
+            return;
+        }
         try (var channel =
                         FileChannel.open(
                                 lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -128,6 +128,19 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
         }
     }
 
+    /** Returns a saved cluster's ranges, unless another cluster on this host has them. */
+    public ServiceNetwork chooseFor(ServiceNetwork restored) throws IOException {
+        var others = spansOfOtherClusters();
+        if (others.stream().noneMatch(restored.span()::overlaps)) {
+            return restored;
+        }
+        var own = saved();
+        if (own == null) {
+            own = allocate(null, HostNetworks.read().reserving(others));
+        }
+        return new ServiceNetwork(own.services(), restored.family());
+    }
+
     private List<Ipv4Cidr> spansOfOtherClusters() {
         return claims.ofOthers(dataDirectory).stream()
                 .map(each -> new ServiceNetwork(each).span())

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A cluster that runs in a container. Its data is in a volume, and its data directory on the host
@@ -80,6 +81,11 @@ public final class ContainerCluster implements AutoCloseable {
                 hostPaths.put(data + "/" + file, cluster.directory().resolve(file).toString()));
     }
 
+    /** Copies files into the running container, and returns the arguments that name them. */
+    public interface StagedArguments {
+        List<String> stage() throws IOException, InterruptedException;
+    }
+
     /** Returns the name of the container, of its volume and of its network. */
     public String containerName() {
         return container.name();
@@ -91,11 +97,11 @@ public final class ContainerCluster implements AutoCloseable {
      * @param config the saved options with the flags applied
      * @param specified the settings that the command line has flags for
      */
-    public int up(ClusterConfig config, Set<ClusterSetting> specified)
+    public int up(ClusterConfig config, Set<ClusterSetting> specified, StagedArguments files)
             throws IOException, InterruptedException {
         var spec = NodeContainerSpec.of(config, System.getenv());
         var command = upCommand(config, specified);
-        int code = isRunning() ? join(command) : start(spec, config, command);
+        int code = isRunning() ? join(command, files) : start(spec, config, command, files);
         if (code == 0) {
             exportFiles();
         }
@@ -103,9 +109,15 @@ public final class ContainerCluster implements AutoCloseable {
     }
 
     /** The engine may have just restarted the container, whose entrypoint starts the cluster. */
-    private int join(List<String> command) throws IOException, InterruptedException {
+    private int join(List<String> command, StagedArguments files)
+            throws IOException, InterruptedException {
         container.start();
-        return run(command);
+        return runWith(command, files);
+    }
+
+    private int runWith(List<String> command, StagedArguments files)
+            throws IOException, InterruptedException {
+        return run(Stream.concat(command.stream(), files.stage().stream()).toList());
     }
 
     private static List<String> upCommand(ClusterConfig config, Set<ClusterSetting> specified) {
@@ -123,7 +135,11 @@ public final class ContainerCluster implements AutoCloseable {
      * Saves the options and the marker first, because the cluster keeps starting if this process is
      * interrupted. A failed start reverts both.
      */
-    private int start(NodeContainerSpec spec, ClusterConfig config, List<String> command)
+    private int start(
+            NodeContainerSpec spec,
+            ClusterConfig config,
+            List<String> command,
+            StagedArguments files)
             throws IOException, InterruptedException {
         startContainer(spec);
         var file = cluster.layout().config();
@@ -136,7 +152,7 @@ public final class ContainerCluster implements AutoCloseable {
             container.shell(
                     "echo \"$1\" >" + RUNNING_MARKER + " && sync " + RUNNING_MARKER + " /data",
                     name);
-            code = run(command);
+            code = runWith(command, files);
         } finally {
             if (code != 0) {
                 restore(file, saved);

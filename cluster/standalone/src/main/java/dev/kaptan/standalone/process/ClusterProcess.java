@@ -14,10 +14,14 @@ import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.standalone.snapshot.RestoredStoreAdapter;
+import dev.kaptan.standalone.snapshot.SnapshotImages;
+import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.standalone.startup.StopSignal;
 import dev.kaptan.standalone.store.StoreComponent;
-import dev.kaptan.standalone.store.StoreSnapshotRepository;
+import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 import dev.kaptan.standalone.supervisor.SupervisorHeartbeatSender;
+import dev.kaptan.standalone.volumes.PodPauser;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -74,13 +78,16 @@ public final class ClusterProcess {
             ListenPortChecker.requireFree(options);
             NodeNetworkConfigurer.prepare(options);
             var pki = prepare(directory);
-            try (var engine = ContainerEngineStarter.of(options);
-                    var requests =
-                            ControlRequestQueue.listen(new DataDirectoryLayout(directory.path()))) {
+            var layout = new DataDirectoryLayout(directory.path());
+            try (var _ = new PodPauser(layout).enforceExpiry();
+                    var engine = ContainerEngineStarter.of(options);
+                    var requests = ControlRequestQueue.listen(layout)) {
                 NodeNetworkConfigurer.start(options);
+                importImages(engine);
                 var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);
                 while (restartReason != null) {
                     var response = execute(restartReason);
+                    new RestoredStoreAdapter(options).adapt();
                     restartReason =
                             serve(
                                     pki,
@@ -104,6 +111,16 @@ public final class ClusterProcess {
      */
     public KubernetesClient openAdminClient() {
         return Objects.requireNonNull(adminClients, "the cluster has not started").get();
+    }
+
+    private void importImages(ContainerEngineStarter engine)
+            throws IOException, InterruptedException {
+        var images = new SnapshotImages(options.dataDirectory());
+        if (images.isPending()) {
+            new StartupProgressReporter(options.dataDirectory()).report("Importing the images");
+            engine.await();
+            images.importPending(options.engine());
+        }
     }
 
     private StoreSnapshotRepository snapshots() {
@@ -340,9 +357,8 @@ public final class ClusterProcess {
      * certificates.
      */
     private ClusterPki prepare(DataDirectory directory) throws IOException {
-        var volumes = new VolumeData(directory.path());
-        volumes.replacer().finish();
-        volumes.resumePods();
+        new VolumeData(directory.path()).replacer().finish();
+        new RestoredStoreAdapter(options).adapt();
         var pki = certificates(directory);
         stop.installShutdownHook();
         return pki;

@@ -6,6 +6,7 @@ import dev.kaptan.agent.copy.DirectoryCopier;
 import dev.kaptan.agent.copy.Precopy;
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.linux.NativeFileDescriptor;
+import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.platform.FileErrors;
@@ -25,8 +26,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * The directories of the PersistentVolumes and VolumeSnapshots of this host's nodes. A copy has the
@@ -42,8 +41,9 @@ public record VolumeData(Path dataDirectory) {
     private static final String PRECOPY = "precopy";
     private static final int ATTEMPTS = 3;
 
-    /** The copier recurses once per directory level. */
-    private static final long STACK_BYTES = 8 << 20;
+    private PodPauser pauser() {
+        return new PodPauser(new DataDirectoryLayout(dataDirectory));
+    }
 
     private VolumeUsers users() {
         return new VolumeUsers(new DataDirectoryLayout(dataDirectory));
@@ -121,7 +121,7 @@ public record VolumeData(Path dataDirectory) {
     /** Returns false if a container ran during the copy, which may then be inconsistent. */
     private boolean copyPaused(Path target) throws IOException {
         var users = users();
-        users.resume();
+        pauser().resume();
         try {
             var precopy =
                     users.running().isEmpty() ? Precopy.none() : precopy(target.resolve(PRECOPY));
@@ -152,32 +152,28 @@ public record VolumeData(Path dataDirectory) {
         var running = users.running();
         var onExit = new Thread(this::resumeOnExit);
         Runtime.getRuntime().addShutdownHook(onExit);
-        try {
-            if (!users.pause(running)) {
+        try (var _ = pauser().pause(running)) {
+            if (!running.isEmpty() && !users.running().isEmpty()) {
                 return false;
             }
+
             for (var parent : parents(dataDirectory)) {
                 copyAll(dataDirectory.resolve(parent), target.resolve(parent), precopy);
             }
-
+            // A container may have started, or the lease may have expired.
+            return users.running().isEmpty();
         } finally {
-            users.resume();
             Runtime.getRuntime().removeShutdownHook(onExit);
         }
-        return running.containsAll(users.running());
     }
 
     private void resumeOnExit() {
         try {
-            resumePods();
+            pauser().resume();
         } catch (IOException e) {
-            System.err.println("kaptan: Pods stay paused until the next start: " + e.getMessage());
+            System.err.println(
+                    "kaptan: Pods stay paused until their lease expires: " + e.getMessage());
         }
-    }
-
-    /** Resumes the Pods that an interrupted copy has left paused. */
-    public void resumePods() throws IOException {
-        users().resume();
     }
 
     private interface Copier {
@@ -196,24 +192,12 @@ public record VolumeData(Path dataDirectory) {
     private static void copyAll(Path from, Path into, Copier copier) throws IOException {
         createPrivate(into);
         for (var name : directoriesIn(from)) {
-            var done = new CompletableFuture<Boolean>();
-            Thread.ofPlatform()
-                    .daemon()
-                    .name("copy " + name)
-                    .stackSize(STACK_BYTES)
-                    .start(() -> copy(copier, from.resolve(name), into.resolve(name), done));
             try {
-                done.join();
-            } catch (CompletionException e) {
+                copier.copy(from.resolve(name), into.resolve(name));
+            } catch (IOException e) {
                 // A volume may be deleted during the copy.
                 if (Files.exists(from.resolve(name))) {
-                    throw new IOException(
-                            name
-                                    + ": "
-                                    + (e.getCause() instanceof Exception cause
-                                            ? FileErrors.message(cause)
-                                            : e.getMessage()),
-                            e);
+                    throw new IOException(name + ": " + FileErrors.message(e), e);
                 }
             }
         }
@@ -225,13 +209,14 @@ public record VolumeData(Path dataDirectory) {
         }
     }
 
-    private static void copy(
-            Copier copier, Path source, Path target, CompletableFuture<Boolean> done) {
-        try {
-            copier.copy(source, target);
-            done.complete(true);
-        } catch (IOException | RuntimeException | Error e) {
-            done.completeExceptionally(e);
+    /** Deletes a tree that may hold volumes, if it exists. */
+    public static void remove(Path directory) throws IOException {
+        if (isSupported()) {
+            SafeTreeRemover.remove(
+                    directory.toAbsolutePath().resolveSibling(""),
+                    directory.getFileName().toString());
+        } else {
+            FileTrees.delete(directory);
         }
     }
 
@@ -251,7 +236,7 @@ public record VolumeData(Path dataDirectory) {
     public AtomicDirectoryReplacer replacer() throws IOException {
         var names = new ArrayList<>(DataDirectoryLayout.STORES);
         names.addAll(parents(dataDirectory));
-        return new AtomicDirectoryReplacer(dataDirectory, names);
+        return new AtomicDirectoryReplacer(dataDirectory, names, VolumeData::remove);
     }
 
     /**
@@ -287,8 +272,7 @@ public record VolumeData(Path dataDirectory) {
     public void discardReplaced() throws IOException {
         for (var parent : parents(dataDirectory)) {
             var directory = dataDirectory.resolve(parent);
-            SafeTreeRemover.remove(
-                    directory.resolveSibling(""), directory.getFileName() + ".replaced");
+            remove(directory.resolveSibling(directory.getFileName() + ".replaced"));
         }
     }
 }

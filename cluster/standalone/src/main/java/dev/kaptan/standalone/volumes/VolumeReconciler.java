@@ -1,20 +1,15 @@
 package dev.kaptan.standalone.volumes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.agent.volume.VolumeDirectoryStore;
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.state.mvcc.KeyRange;
+import dev.kaptan.standalone.store.StoredObjects;
 import dev.kaptan.state.mvcc.KeyValue;
-import dev.kaptan.state.mvcc.KvOperation;
-import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.mvcc.RangeSort;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
@@ -29,49 +24,52 @@ import java.util.regex.Pattern;
 /** Makes the volume directories of this host and a store that is being restored match. */
 public final class VolumeReconciler {
 
-    private static final KeyRange VOLUMES =
-            new KeyRange(
-                    "/registry/persistentvolumes/".getBytes(UTF_8),
-                    "/registry/persistentvolumes0".getBytes(UTF_8)); // '0' follows '/'
     private static final Pattern DIRECTORY =
             Pattern.compile(".*/nodes/([a-z0-9][-a-z0-9.]*)/volumes/([a-z0-9][-a-z0-9.]*)");
 
     private final Path nodes;
     private final @Nullable Path saved;
+    private final List<String> savedNodes;
     private final Set<Path> referenced = new TreeSet<>();
     private boolean allReadable = true;
+    private boolean allDecrypted = true;
 
     /**
      * Finds the store's volumes. Changes their paths in the store if it comes from another data
      * directory, so that two clusters never share a volume.
      *
      * @param saved the copy of the volumes that belongs to the store; null if there is none
+     * @param savedNodes the nodes of the host that the store comes from, as far as they are known
      */
-    public VolumeReconciler(Path dataDirectory, MvccStore store, @Nullable Path saved) {
+    public VolumeReconciler(
+            Path dataDirectory,
+            StoredObjects store,
+            @Nullable Path saved,
+            List<String> savedNodes) {
         this.nodes =
                 new DataDirectoryLayout(dataDirectory.toAbsolutePath().normalize())
                         .nodeDirectories();
         this.saved = saved;
-        var all =
-                new KvOperation.Range(
-                        VOLUMES,
-                        0,
-                        0,
-                        RangeSort.NONE,
-                        false,
-                        false,
-                        KvOperation.RevisionBounds.NONE);
-        for (var entry : store.view().range(all).entries()) {
-            if (entry.value().length > 0 && entry.value()[0] == '{') {
-                adopt(entry, store);
+        this.savedNodes = savedNodes;
+        for (var entry : store.under("persistentvolumes/")) {
+            var volume = store.read(entry);
+            if (volume != null) {
+                adopt(entry, volume, store);
+            } else if (EncryptionConfigEditor.keyNameOf(entry.value()) != null) {
+                allDecrypted = false;
+                allReadable = false;
             } else {
-                allReadable = false; // encrypted, or written by kube-apiserver
+                allReadable = false; // written by kube-apiserver
             }
         }
     }
 
-    private void adopt(KeyValue entry, MvccStore store) {
-        var volume = JsonMapper.shared().readTree(entry.value());
+    /** Returns false if a PersistentVolume, whose key is missing, may point to another cluster. */
+    public boolean hasDecryptedAll() {
+        return allDecrypted;
+    }
+
+    private void adopt(KeyValue entry, ObjectNode volume, StoredObjects store) {
         if (!(volume.path("spec").path("local") instanceof ObjectNode local)) {
             return;
         }
@@ -84,17 +82,23 @@ public final class VolumeReconciler {
                 nodes.resolve(parts.group(1)).resolve(VolumeData.VOLUMES).resolve(parts.group(2));
         if (here.toString().equals(path)) {
             referenced.add(here);
-        } else if (parts.group(2).startsWith("pvc-")) {
+        } else if (parts.group(2).startsWith("pvc-") || isSaved(here)) {
             referenced.add(here);
             local.put("path", here.toString());
-            var moved = JsonMapper.shared().writeValueAsBytes(volume);
-            store.apply(new KvOperation.Put(entry.key(), moved, 0, false, false, false));
+            store.write(entry, volume);
         }
+    }
+
+    private boolean isSaved(Path volume) {
+        return saved != null
+                && Files.isDirectory(
+                        saved.resolve(VolumeData.NODES).resolve(nodes.relativize(volume)));
     }
 
     /** The volumes of a joined node are on its own host. */
     private boolean isLocalNode(String node) {
         return node.equals("node-1")
+                || savedNodes.contains(node)
                 || Files.isDirectory(nodes.resolve(node))
                 || (saved != null
                         && Files.isDirectory(saved.resolve(VolumeData.NODES).resolve(node)));
@@ -107,6 +111,17 @@ public final class VolumeReconciler {
      * @return a line for the user about each change
      */
     public List<String> reconcile() throws IOException {
+        var notes = new ArrayList<>(createMissing());
+        if (saved == null && allReadable) {
+            for (var node : DataDirectoryLayout.children(nodes)) {
+                setAsideUnknown(nodes.resolve(node), notes);
+            }
+        }
+        return notes;
+    }
+
+    /** Like {@link #reconcile}, but sets nothing aside. */
+    public List<String> createMissing() throws IOException {
         var notes = new ArrayList<String>();
         for (var directory : referenced) {
             if (!Files.isDirectory(directory)) {
@@ -114,11 +129,6 @@ public final class VolumeReconciler {
                 new VolumeDirectoryStore(directory.resolveSibling("").resolveSibling(""))
                         .create(name);
                 notes.add("The volume " + name + " is empty, because its data was not saved.");
-            }
-        }
-        if (saved == null && allReadable) {
-            for (var node : DataDirectoryLayout.children(nodes)) {
-                setAsideUnknown(nodes.resolve(node), notes);
             }
         }
         return notes;

@@ -1,6 +1,5 @@
 package dev.kaptan.standalone.volumes;
 
-import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
@@ -19,11 +18,6 @@ import java.util.TreeSet;
 
 /** The containers of the Pods that have a volume of this host's nodes. */
 record VolumeUsers(DataDirectoryLayout layout) {
-
-    /** Lists the containers that are paused for a copy, so that a start can resume them. */
-    private Path marker() {
-        return layout.run().resolve("paused-for-copy");
-    }
 
     private @Nullable String dockerHost() {
         return ClusterMetadata.read(layout.directory()).dockerHost();
@@ -66,29 +60,12 @@ record VolumeUsers(DataDirectoryLayout layout) {
         return new PodContainers(layout).running(uids);
     }
 
-    /** Returns false if a container could not be paused, for example because it has exited. */
-    boolean pause(Set<String> containers) throws IOException {
-        if (containers.isEmpty()) {
-            return true;
-        }
-        DurableFiles.write(marker(), String.join("\n", containers));
-        return new PodContainers(layout).setPaused(containers, true);
-    }
-
-    /** Resumes what {@link #pause} has paused, even in a process that has crashed since. */
-    void resume() throws IOException {
-        if (Files.exists(marker())) {
-            new PodContainers(layout).setPaused(Files.readAllLines(marker()), false);
-            Files.deleteIfExists(marker());
-        }
-    }
-
     /**
      * Removes the containers, which would keep the replaced directories mounted. The agent creates
      * new ones.
      */
     void remove() throws IOException {
-        resume();
+        new PodPauser(layout).resume();
         if (running().isEmpty()) {
             return;
         }

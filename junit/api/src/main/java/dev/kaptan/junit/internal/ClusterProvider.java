@@ -1,5 +1,8 @@
 package dev.kaptan.junit.internal;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
 import java.util.ServiceLoader;
 import java.util.Set;
 
@@ -12,14 +15,19 @@ public interface ClusterProvider {
      * @param disabled the components that do not run
      * @param kubernetesVersion empty for the default
      * @param ipFamily {@code ipv4}, {@code ipv6} or {@code dual}
-     * @throws IllegalArgumentException if a component, the version or the family is unknown
+     * @param file an export to start from, if any
+     * @param passphrase that of the export; null for that in the environment
+     * @throws IllegalArgumentException if the file is unusable, or a component, the version or the
+     *     family is unknown
      */
     ClusterBackend start(
             int nodes,
             boolean rbac,
             Set<String> disabled,
             String kubernetesVersion,
-            String ipFamily);
+            String ipFamily,
+            @Nullable Path file,
+            @Nullable String passphrase);
 
     /**
      * Begins an exploration.

@@ -12,6 +12,7 @@ import dev.kaptan.agent.container.SysctlAllowlist;
 import dev.kaptan.agent.environment.EnvironmentResolver;
 import dev.kaptan.agent.handler.ProbeOrHookRunner;
 import dev.kaptan.agent.node.HostMemory;
+import dev.kaptan.agent.probe.PauseLease;
 import dev.kaptan.agent.probe.ProbeManager;
 import dev.kaptan.agent.probe.Prober;
 import dev.kaptan.agent.resize.AllocationCheckpoints;
@@ -63,7 +64,12 @@ record PodWorkersFactory(
                 properties.simulated()
                         ? base.simulator
                         : new ProbeManager(
-                                handlers, probeResults, base.threads, base.timers, context.clock());
+                                new PauseLease(properties.dataDir(), context.clock())
+                                        .guard(handlers),
+                                probeResults,
+                                base.threads,
+                                base.timers,
+                                context.clock());
         var capacity = eviction.pending.state(eviction.pressure::rejectionMessage);
         var workers =
                 new PodWorkers(

@@ -1,21 +1,23 @@
 package dev.kaptan.agent.copy;
 
+import dev.kaptan.agent.tree.FileStat;
+import dev.kaptan.agent.tree.TreeWalk;
+import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.linux.NativeFileDescriptor;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryIteratorException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotLinkException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Copies a directory that containers may modify concurrently, possibly maliciously. Each file is
@@ -27,13 +29,9 @@ import java.util.Map;
  * below the directory.
  */
 public final class DirectoryCopier {
-    private static final int MAX_DEPTH = 500;
+
     private static final int MAX_ATTEMPTS = 100;
 
-    /** Approximate memory limit, in bytes, for tracking hard links. */
-    private static final long MAX_HARD_LINK_TABLE_BYTES = 32 << 20;
-
-    private static final int ENTRY_OVERHEAD_BYTES = 200;
     private static final long CHUNK_BYTES = 32 << 20;
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -45,25 +43,35 @@ public final class DirectoryCopier {
 
     private final AbortCheck abortCheck;
     private final UserXattrCopier xattrCopier;
-    private final Map<FileStat.InodeKey, Path> linked = new HashMap<>();
-    private long hardLinkTableBytes;
+    private final TreeWalk source;
     private final long device;
+
+    /**
+     * Has a link to the copy of each file with several names, so that no table or path is needed.
+     */
+    private final Path links;
+
+    /** The copy of the source's current directory. */
+    private NativeFileDescriptor into;
+
     private final Precopy precopy;
 
     /** Whether this copy fills the precopy, rather than using it. */
     private final boolean early;
 
+    private long precopied;
+
     private DirectoryCopier(
-            AbortCheck abortCheck,
-            UserXattrCopier xattrCopier,
-            long device,
-            Precopy precopy,
-            boolean early) {
+            TreeWalk source, Path target, Precopy precopy, boolean early, AbortCheck abortCheck)
+            throws IOException {
+        this.source = source;
         this.precopy = precopy;
         this.early = early;
         this.abortCheck = abortCheck;
-        this.xattrCopier = xattrCopier;
-        this.device = device;
+        xattrCopier = UserXattrCopier.between(source.directory(), target);
+        device = source.stat().key().device();
+        links = target.resolve("..links-" + System.nanoTime());
+        into = open(target);
     }
 
     /**
@@ -105,75 +113,74 @@ public final class DirectoryCopier {
     private static void copyTree(
             Path source, Path target, Precopy precopy, boolean early, AbortCheck abortCheck)
             throws IOException {
-        try (var held = NativeFileDescriptor.openPath(source)) {
-            if (held == null) {
-                throw new NoSuchFileException(source.toString());
-            }
-            var stat = FileStat.of(held.path());
-            var users = UserXattrCopier.between(source, target.resolveSibling(""));
-            var copy = new DirectoryCopier(abortCheck, users, stat.key().device(), precopy, early);
-            copy.copyDirectory(held, stat, target, target, 0);
+        try (var tree = new TreeWalk()) {
+            var root = open(source);
+            tree.enter(root, FileStat.of(root.path()), true);
+            Files.createDirectory(target, OWNER_ONLY);
+            new DirectoryCopier(tree, target, precopy, early, abortCheck).run(target);
         }
     }
 
-    /**
-     * Copies a directory recursively.
-     *
-     * @param to the target, as a path through its parent's file descriptor
-     * @param fullPath the real path of the target
-     */
-    private void copyDirectory(
-            NativeFileDescriptor from, FileStat stat, Path to, Path fullPath, int depth)
-            throws IOException {
-        if (depth > MAX_DEPTH) {
-            throw new IOException("directories are nested deeper than " + MAX_DEPTH);
+    private static NativeFileDescriptor open(Path directory) throws IOException {
+        var opened = NativeFileDescriptor.openPath(directory);
+        if (opened == null) {
+            throw new NoSuchFileException(directory.toString());
         }
-        Files.createDirectory(to, OWNER_ONLY);
-        try (var into = NativeFileDescriptor.openPath(to)) {
-            if (into == null) {
-                throw new NoSuchFileException(fullPath.toString());
-            }
-            if (stat.key().device() == device) {
-                copyEntries(from, into, fullPath, depth);
-            }
-            copyMetadata(from, stat, into.path());
-        }
+        return opened;
     }
 
-    /**
-     * Records a hard-linked file; fails above a memory limit, so that a volume cannot exhaust the
-     * agent's heap.
-     */
-    private void recordHardLink(FileStat.InodeKey key, Path fullPath) throws IOException {
-        hardLinkTableBytes += ENTRY_OVERHEAD_BYTES + 2L * fullPath.toString().length();
-        if (hardLinkTableBytes > MAX_HARD_LINK_TABLE_BYTES) {
-            throw new IOException("too many files have hard links");
-        }
-        linked.put(key, fullPath);
-    }
-
-    private void copyEntries(
-            NativeFileDescriptor from, NativeFileDescriptor into, Path fullPath, int depth)
-            throws IOException {
-        try (var entries = Files.newDirectoryStream(from.path())) {
-            for (var entry : entries) {
+    private void run(Path target) throws IOException {
+        try {
+            while (source.depth() > 0) {
                 abortCheck.check();
-                var name = entry.getFileName();
-                copyEntry(entry, into.path().resolve(name), fullPath.resolve(name), depth + 1);
+                var entry = source.next();
+                if (entry == null) {
+                    leaveDirectory(target);
+                } else if (early) {
+                    copyEntry(entry, target.resolve(Long.toString(precopied++)));
+                } else {
+                    copyEntry(entry, into.path().resolve(entry.getFileName()));
+                }
             }
-        } catch (DirectoryIteratorException e) {
-            throw e.getCause();
+        } finally {
+            into.close();
         }
+    }
+
+    private void enterDirectory(NativeFileDescriptor held, FileStat stat, Path to)
+            throws IOException {
+        source.enter(open(held.path()), stat, stat.key().device() == device);
+        if (!early) {
+            Files.createDirectory(to, OWNER_ONLY);
+            var child = open(to);
+            into.close();
+            into = child;
+        }
+    }
+
+    private void leaveDirectory(Path target) throws IOException {
+        if (source.depth() == 1) {
+            SafeTreeRemover.remove(target, links.getFileName().toString());
+        }
+        if (!early) {
+            // The directory's final mode may forbid the way up.
+            var parent = open(into.path().resolve(".."));
+            try (var done = into) {
+                into = parent;
+                copyMetadata(source.directory(), source.stat(), done.path());
+            }
+        }
+        source.leave();
     }
 
     /** Copies one directory entry, and retries if it is replaced during the copy. */
-    private void copyEntry(Path from, Path to, Path fullPath, int depth) throws IOException {
+    private void copyEntry(Path from, Path to) throws IOException {
         for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
             try {
                 var stat = FileStat.ofLink(from);
                 if (stat.isLink()
-                        ? copySymlink(from, stat, to)
-                        : copyFile(from, stat, to, fullPath, depth)) {
+                        ? early || copySymlink(from, stat, to)
+                        : copyFile(from, stat, to)) {
                     return;
                 }
             } catch (NoSuchFileException gone) {
@@ -196,8 +203,7 @@ public final class DirectoryCopier {
         return true;
     }
 
-    private boolean copyFile(Path from, FileStat stat, Path to, Path fullPath, int depth)
-            throws IOException {
+    private boolean copyFile(Path from, FileStat stat, Path to) throws IOException {
         if (!stat.isDirectory() && !stat.isRegular()) {
             return true;
         }
@@ -206,38 +212,49 @@ public final class DirectoryCopier {
                 return false;
             }
             if (stat.isDirectory()) {
-                copyDirectory(held, stat, to, fullPath, depth);
+                enterDirectory(held, stat, to);
             } else if (early) {
                 if (precopy.accepts(stat)) {
-                    copyContent(held, to);
-                    copyMetadata(held, stat, to);
-                    precopy.add(stat, fullPath);
+                    copyRegularFile(held, stat, to);
+                    precopy.add(stat, to);
                 }
-            } else if (!linkIfAlreadyCopied(stat, to)) {
-                if (!precopy.linkTo(stat, to)) {
-                    copyContent(held, to);
-                    copyMetadata(held, stat, to);
-                }
-                if (stat.links() > 1) {
-                    recordHardLink(stat.key(), fullPath);
-                }
+            } else if (stat.links() > 1) {
+                copyHardLink(held, stat, to);
+            } else {
+                copyRegularFile(held, stat, to);
             }
             return true;
         }
     }
 
-    private boolean linkIfAlreadyCopied(FileStat stat, Path to) throws IOException {
-        var first = stat.links() > 1 ? linked.get(stat.key()) : null;
-        if (first == null) {
-            return false;
+    private void copyHardLink(NativeFileDescriptor held, FileStat stat, Path to)
+            throws IOException {
+        var first = links.resolve(stat.key().device() + "-" + stat.key().inode());
+        if (!Files.exists(first)) {
+            Files.createDirectories(links, OWNER_ONLY);
+            copyRegularFile(held, stat, first);
         }
-        Files.createLink(to, first);
-        return true;
+        try {
+            Files.createLink(to, first);
+        } catch (FileSystemException tooManyLinks) {
+            // The file system's limit leaves no room for the additional link.
+            Files.move(first, to, StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
-    private void copyMetadata(NativeFileDescriptor from, FileStat stat, Path to)
+    private void copyRegularFile(NativeFileDescriptor held, FileStat stat, Path to)
             throws IOException {
-        xattrCopier.copy(from.path(), to);
+        var ready = precopy.take(stat);
+        if (ready == null) {
+            copyContent(held, to);
+            copyMetadata(held.path(), stat, to);
+        } else {
+            Files.move(ready, to, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private void copyMetadata(Path from, FileStat stat, Path to) throws IOException {
+        xattrCopier.copy(from, to);
         stat.copyOwnerTo(to);
         Files.setAttribute(to, "unix:mode", stat.mode());
         Files.getFileAttributeView(to, BasicFileAttributeView.class)
@@ -246,9 +263,9 @@ public final class DirectoryCopier {
 
     private void copyContent(NativeFileDescriptor held, Path to) throws IOException {
         try (var from = NativeFileDescriptor.read(held.path());
-                var into = NativeFileDescriptor.create(to)) {
-            if (!into.cloneFrom(from)) {
-                copyChunks(from, into);
+                var copy = NativeFileDescriptor.create(to)) {
+            if (!copy.cloneFrom(from)) {
+                copyChunks(from, copy);
             }
         }
     }

@@ -1,6 +1,9 @@
 package dev.kaptan.agent.copy;
 
+import dev.kaptan.agent.tree.FileStat;
 import dev.kaptan.linux.NativeFileDescriptor;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,17 +81,8 @@ public final class Precopy {
         copies.put(source, copy);
     }
 
-    /** Links the copy of a file into its place. Returns false if there is none of this version. */
-    boolean linkTo(FileStat source, Path target) {
-        var copy = copies.remove(source);
-        if (copy == null) {
-            return false;
-        }
-        try {
-            Files.createLink(target, copy);
-            return true;
-        } catch (IOException pathTooLong) {
-            return false;
-        }
+    /** Hands over the copy of this version of a file, or returns null if there is none. */
+    @Nullable Path take(FileStat source) {
+        return copies.remove(source);
     }
 }

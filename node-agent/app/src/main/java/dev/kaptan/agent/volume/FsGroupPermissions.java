@@ -1,16 +1,17 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.agent.tree.FileStat;
+import dev.kaptan.agent.tree.TreeWalk;
+import dev.kaptan.linux.NativeFileDescriptor;
+
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 
 /** Applies a Pod's {@code fsGroup} to files, with upstream's mode bits (SetVolumeOwnership). */
@@ -56,23 +57,27 @@ record FsGroupPermissions(int gid) {
      * Grants the group write access to a tree, without following symlinks. Slow for large trees.
      */
     void grantWriteRecursively(Path root) throws IOException {
-        Files.walkFileTree(
-                root,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path directory, BasicFileAttributes attributes) throws IOException {
-                        grantWrite(directory);
-                        return FileVisitResult.CONTINUE;
-                    }
+        try (var walk = new TreeWalk()) {
+            grantAndEnter(root, walk);
+            while (walk.depth() > 0) {
+                var entry = walk.next();
+                if (entry == null) {
+                    walk.leave();
+                } else {
+                    grantAndEnter(entry, walk);
+                }
+            }
+        }
+    }
 
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                            throws IOException {
-                        grantWrite(file);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+    private void grantAndEnter(Path entry, TreeWalk walk) throws IOException {
+        grantWrite(entry);
+        var stat = FileStat.ofLink(entry);
+        var directory = stat.isDirectory() ? NativeFileDescriptor.openPath(entry) : null;
+        if (directory != null) {
+            // A symlink may have replaced it.
+            walk.enter(directory, stat, FileStat.of(directory.path()).key().equals(stat.key()));
+        }
     }
 
     /**

@@ -8,6 +8,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Removes a directory that containers may modify concurrently, possibly maliciously. Each directory
@@ -39,6 +42,7 @@ public final class SafeTreeRemover {
                 deleteFile(parentStream, target);
                 return;
             }
+            makeWritable(parentStream, target);
             boolean left = true;
             for (int pass = 0; left; pass++) {
                 try (var top = parentStream.newDirectoryStream(target, LinkOption.NOFOLLOW_LINKS)) {
@@ -58,6 +62,7 @@ public final class SafeTreeRemover {
             found = true;
             var name = entry.getFileName();
             if (isDirectory(top, name)) {
+                makeWritable(top, name);
                 try (var directory = top.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
                     flatten(directory);
                 }
@@ -87,10 +92,31 @@ public final class SafeTreeRemover {
         for (var entry : directory) {
             var name = entry.getFileName();
             if (isDirectory(directory, name)) {
+                makeWritable(directory, name);
                 directory.move(name, top, Path.of(prefix + moved++));
             } else {
                 deleteFile(directory, name);
             }
+        }
+    }
+
+    /** Only root can empty or move a read-only directory, such as those of Go's module cache. */
+    private static void makeWritable(SecureDirectoryStream<Path> parent, Path name) {
+        var view =
+                parent.getFileAttributeView(
+                        name, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        try {
+            var attributes = view.readAttributes();
+            if (attributes.isDirectory()
+                    && !attributes.permissions().contains(PosixFilePermission.OWNER_WRITE)) {
+                try (var directory = parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+                    directory
+                            .getFileAttributeView(PosixFileAttributeView.class)
+                            .setPermissions(PosixFilePermissions.fromString("rwx------"));
+                }
+            }
+        } catch (IOException notTheOwner) {
+            // The removal reports it.
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -73,7 +74,7 @@ class DirectoryCopierTest {
             var precopy = new Precopy(Instant.now());
             var early = directory.resolve("early");
             DirectoryCopier.precopy(source, early, precopy, () -> {});
-            var reused = Files.getAttribute(early.resolve("a/x"), "unix:ino");
+            var reused = Long.valueOf(shell(early, "stat -c %i $(grep -lx a/x *)"));
 
             if (Precopy.isSupported(source)) {
                 mapping.put(0, (byte) '2');
@@ -138,13 +139,45 @@ class DirectoryCopierTest {
         assertThat(target.resolve("file")).hasContent("x");
     }
 
+    /** The paths are longer than PATH_MAX, and every level has entries around its subdirectory. */
     @Test
-    void rejectsTooDeepTreesAndMissingSources() throws Exception {
-        shell(source, "mkdir -p " + "d/".repeat(600));
-        assertThatThrownBy(this::copy).hasMessageContaining("deeper");
+    void copiesDeepTreesWithTheirHardLinks() throws Exception {
         shell(
-                directory,
-                "find . -name d -prune -exec rm -r {} +"); // JUnit needs seconds for such trees
+                source,
+                """
+                p=$(printf 'level-with-a-name/%.0s' $(seq 200)); mkdir -p $p; echo x >first; ln first ${p}link
+                d=.; for i in $(seq 60); do d=$d/level-with-a-name; : >$d/a$i; : >$d/z$i; done
+                for i in 1 2 3; do mkdir -p new/$p; mv level-with-a-name new/$p; mv new/* .; rmdir new; done
+                """);
+        try {
+            copy();
+
+            var list = "find . -printf '%d|%f|%y|%m|%n|%T@\\n' | LC_ALL=C sort | sed 1d";
+            assertThat(shell(target, list)).contains("801|link|f|").isEqualTo(shell(source, list));
+        } finally {
+            shell(directory, "rm -rf source target");
+        }
+    }
+
+    /** More than a table in the heap once took, and a file with as many names as ext4 allows. */
+    @Test
+    @Tag("robustness")
+    void copiesManyHardLinks() throws Exception {
+        var popular = Files.createFile(source.resolve("popular"));
+        var store = Files.createDirectory(source.resolve("s".repeat(200)));
+        for (int i = 1; i < 65_000; i++) {
+            Files.createLink(store.resolve("p" + i), popular);
+            Files.createLink(store.resolve("b" + i), Files.createFile(store.resolve("a" + i)));
+        }
+
+        copy();
+
+        var count = "find . -type f -printf '%n\\n' | sort | uniq -c";
+        assertThat(shell(target, count)).isEqualTo(shell(source, count));
+    }
+
+    @Test
+    void rejectsAMissingSource() {
         source = directory.resolve("none");
         assertThatThrownBy(this::copy).hasMessageContaining("none");
     }

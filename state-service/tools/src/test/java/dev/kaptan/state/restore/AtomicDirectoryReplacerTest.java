@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,9 @@ class AtomicDirectoryReplacerTest {
 
     /** Creates two directories with old content and stages two with new content. */
     private AtomicDirectoryReplacer staged(Path parent) throws IOException {
-        var directories = new AtomicDirectoryReplacer(Files.createDirectories(parent), NAMES);
+        var directories =
+                new AtomicDirectoryReplacer(
+                        Files.createDirectories(parent), NAMES, FileSystemUtils::deleteRecursively);
         for (var name : NAMES) {
             Files.writeString(Files.createDirectories(parent.resolve(name)).resolve("file"), "old");
             Files.writeString(directories.stage(name).resolve("file"), "new");
@@ -95,12 +98,40 @@ class AtomicDirectoryReplacerTest {
 
     @Test
     void createsADirectoryThatDidNotExist() throws Exception {
-        var directories = new AtomicDirectoryReplacer(scratch, NAMES);
+        var directories =
+                new AtomicDirectoryReplacer(scratch, NAMES, FileSystemUtils::deleteRecursively);
         Files.writeString(directories.stage("state").resolve("file"), "new");
 
         directories.commit(List.of("state"));
 
         assertThat(content(scratch.resolve("state"))).isEqualTo("new");
         assertThat(scratch.resolve("state.replaced")).doesNotExist();
+    }
+
+    @Test
+    void aDiscardingCommitKeepsTheDirectoryReplacedBefore() throws Exception {
+        var directories = staged(scratch);
+        directories.commit(NAMES);
+        Files.writeString(directories.stage("state").resolve("file"), "newest");
+
+        directories.commitAndDiscard(List.of("state"));
+
+        assertThat(content(scratch.resolve("state"))).isEqualTo("newest");
+        assertThat(content(scratch.resolve("state.replaced"))).isEqualTo("old");
+    }
+
+    @Test
+    void aLeftoverThatCannotBeRemovedDoesNotFailTheRecovery() throws Exception {
+        staged(scratch);
+
+        new AtomicDirectoryReplacer(
+                        scratch,
+                        NAMES,
+                        _ -> {
+                            throw new IOException("busy");
+                        })
+                .finish();
+
+        assertThat(content(scratch.resolve("state"))).isEqualTo("old");
     }
 }

@@ -1,4 +1,4 @@
-package dev.kaptan.agent.copy;
+package dev.kaptan.agent.tree;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import java.util.Objects;
  * @param mode includes the file type bits
  * @param changed the time of the last change to the data or the metadata, which no user can set
  */
-record FileStat(
+public record FileStat(
         InodeKey key,
         int links,
         int mode,
@@ -26,7 +26,7 @@ record FileStat(
         FileTime changed) {
 
     /** Identifies a file by device and inode, regardless of its names. */
-    record InodeKey(long device, long inode) {}
+    public record InodeKey(long device, long inode) {}
 
     /** The attributes to read. Omits user names, which would need a lookup for each file. */
     private static final String ATTRIBUTES =
@@ -38,12 +38,12 @@ record FileStat(
     private static final int LINK = 0120000;
 
     /** Reads the attributes, following symlinks. */
-    static FileStat of(Path path) throws IOException {
+    public static FileStat of(Path path) throws IOException {
         return of(Files.readAttributes(path, ATTRIBUTES));
     }
 
     /** Reads the attributes without following symlinks. */
-    static FileStat ofLink(Path path) throws IOException {
+    public static FileStat ofLink(Path path) throws IOException {
         return of(Files.readAttributes(path, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS));
     }
 
@@ -63,15 +63,15 @@ record FileStat(
         return ((Number) Objects.requireNonNull(all.get(name))).longValue();
     }
 
-    boolean isDirectory() {
+    public boolean isDirectory() {
         return (mode & TYPE) == DIRECTORY;
     }
 
-    boolean isRegular() {
+    public boolean isRegular() {
         return (mode & TYPE) == REGULAR;
     }
 
-    boolean isLink() {
+    public boolean isLink() {
         return (mode & TYPE) == LINK;
     }
 
@@ -79,7 +79,7 @@ record FileStat(
      * Applies this owner and group to another file. The kernel then clears that file's setuid and
      * setgid bits.
      */
-    void copyOwnerTo(Path other) throws IOException {
+    public void copyOwnerTo(Path other) throws IOException {
         Files.setAttribute(other, "unix:uid", owner, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(other, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
     }

@@ -1,26 +1,22 @@
-package dev.kaptan.standalone.store;
+package dev.kaptan.standalone.snapshot;
 
-import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.text.TextTable;
-import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
-import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.config.StoreMember;
-import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.store.BackupEncryptionKeys;
 import dev.kaptan.standalone.supervisor.HeapLimitCalculator;
 import dev.kaptan.standalone.volumes.VolumeData;
-import dev.kaptan.standalone.volumes.VolumeReconciler;
 import dev.kaptan.state.backup.BackupFile;
-import dev.kaptan.state.client.StoreBackup;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,43 +71,26 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     private void remove(Path snapshot) throws IOException {
-        if (VolumeData.isSavedIn(snapshot)) {
-            SafeTreeRemover.remove(root(), snapshot.getFileName().toString());
-        } else {
-            FileTrees.delete(snapshot);
-        }
+        VolumeData.remove(snapshot);
     }
 
     private EncryptionKeyFile keys() {
         return new EncryptionKeyFile(new DataDirectoryLayout(dataDirectory).pki().resolve(KEYS));
     }
 
-    /** Writes a backup of the store to a file. */
-    interface BackupSource {
-        BackupFile.Summary take(Path file) throws IOException;
-    }
-
-    /** Saves a snapshot of a running store, replacing any snapshot of that name. */
-    public String save(String name, StoreClient store, boolean withVolumes) throws IOException {
-        return save(name, withVolumes, file -> StoreBackup.take(store, file));
-    }
-
-    /** Saves a snapshot of a stopped cluster. */
-    public String save(String name, boolean withVolumes) throws IOException {
-        var member = new MemberDataDirectory(dataDirectory.resolve(StoreMember.directory(0)));
-        return save(name, withVolumes, file -> StoreBackup.take(member, file));
-    }
-
-    private String save(String name, boolean withVolumes, BackupSource source) throws IOException {
+    /**
+     * Saves a snapshot, replacing any of that name.
+     *
+     * @param store the running store; null if the cluster is stopped
+     */
+    public String save(String name, @Nullable StoreClient store, boolean withVolumes)
+            throws IOException {
         var previous = directory(name);
         var unfinished = unfinished(name);
         remove(unfinished);
         try {
             DurableFiles.createDirectories(unfinished);
-            var summary = source.take(unfinished.resolve(STATE));
-            if (withVolumes && VolumeData.isSupported()) {
-                new VolumeData(dataDirectory).copyTo(unfinished);
-            }
+            var summary = new SnapshotWriter(dataDirectory).write(unfinished, store, withVolumes);
             // Copy the encryption keys after the backup, so that they include any key added
             // meanwhile.
             if (Files.exists(keys().path())) {
@@ -177,21 +156,34 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                             .formatted(name));
         }
         new BackupFile(state).verify();
+        var saved = SavedCluster.readManifest(state.resolveSibling(SnapshotManifest.FILE));
+        if (saved != null && saved.nodes() > new SnapshotWriter(dataDirectory).describe().nodes()) {
+            throw new IllegalArgumentException(
+                    "%s has %d nodes, more than are running: run kaptan down, load it, and run kaptan up"
+                            .formatted(name, saved.nodes()));
+        }
     }
 
-    private MvccStore read(String name) throws IOException {
+    private SavedCluster read(String name) throws IOException {
         var state = state(name);
-        var store = new BackupFile(state).read();
-        var network = ServiceNetwork.read(store.view()::value);
+        var saved = SavedCluster.read(state);
+        var network = saved.services();
         var now = ServiceCidrAllocator.of(dataDirectory).saved();
-        if (network != null
+        if (origin(saved) == null
+                && network != null
                 && now != null
                 && !network.clusterIpRanges().equals(now.clusterIpRanges())) {
             throw new IllegalArgumentException(
                     "%s was saved with a different Service CIDR: run kaptan restore %s --force"
                             .formatted(name, state));
         }
-        return store;
+        return saved;
+    }
+
+    /** Returns the identity of a snapshot from another data directory, and otherwise null. */
+    private @Nullable SnapshotManifest origin(SavedCluster saved) {
+        var manifest = saved.manifest();
+        return manifest == null || manifest.isOf(dataDirectory.toAbsolutePath()) ? null : manifest;
     }
 
     /**
@@ -202,33 +194,26 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      *     resourceVersion is reused
      */
     public String load(String name, long revision) throws IOException {
-        var snapshot = read(name);
-        var volumes = new VolumeData(dataDirectory);
-        var staged = volumes.replacer();
-        staged.finish();
+        var saved = read(name);
+        var snapshot = saved.store();
+        var restorer = new SnapshotRestorer(dataDirectory);
+        if (saved.manifest() != null) {
+            restorer.requireSameNodes(saved.manifest());
+            restorer.addMissingNodes(saved.manifest());
+        }
         restoreKeys(name, snapshot);
-        var saved = VolumeData.isSavedIn(directory(name)) ? directory(name) : null;
-        var reconciler = new VolumeReconciler(dataDirectory, snapshot, saved);
         var revisionBump = Math.max(0, revision - snapshot.revision()) + REVISION_MARGIN;
-        var member = RestoredClusterState.of(snapshot, revisionBump, "kaptan-" + UUID.randomUUID());
-        var names =
-                new ArrayList<>(
-                        StoreMember.directories(new StoreTopology(dataDirectory).members()));
-        try {
-            for (var directory : names) {
-                member.write(staged.stage(directory));
-            }
-            if (saved != null) {
-                names.addAll(volumes.stage(saved));
-            }
-            staged.commit(names);
-        } finally {
-            volumes.replacer().finish();
+        var result =
+                restorer.replace(
+                        saved,
+                        saved.directory(),
+                        origin(saved),
+                        revisionBump,
+                        "kaptan-" + UUID.randomUUID());
+        if (saved.directory() != null) {
+            new VolumeData(dataDirectory).discardReplaced();
         }
-        if (saved != null) {
-            volumes.discardReplaced();
-        }
-        var lines = new ArrayList<>(reconciler.reconcile());
+        var lines = new ArrayList<>(result.notes());
         lines.addFirst(
                 "Loaded %s: %d keys%s."
                         .formatted(
@@ -247,7 +232,8 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                 name,
                 revision > 0
                         ? revision
-                        : read(name).revision() + RestoredClusterState.DEFAULT_REVISION_BUMP);
+                        : read(name).store().revision()
+                                + RestoredClusterState.DEFAULT_REVISION_BUMP);
     }
 
     /**

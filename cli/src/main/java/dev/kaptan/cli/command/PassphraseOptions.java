@@ -1,0 +1,83 @@
+package dev.kaptan.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.cluster.snapshot.ExportKey;
+import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.snapshot.SavedCluster;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The source of an export's passphrase. It is never an argument, which other users could see. */
+final class PassphraseOptions {
+    static final String FLAG = "--passphrase-file";
+
+    @Option(
+            names = FLAG,
+            paramLabel = "FILE",
+            description =
+                    "File with the passphrase of an export, instead of "
+                            + ExportKey.VARIABLE
+                            + " or a prompt")
+    private @Nullable Path file;
+
+    boolean hasFile() {
+        return file != null;
+    }
+
+    /** Decrypts the Secrets of a saved cluster, and returns the passphrase if it has needed one. */
+    @Nullable String unlock(SavedCluster saved) throws IOException {
+        if (!saved.needsPassphrase()) {
+            return null;
+        }
+        var passphrase = read(false);
+        saved.unlock(passphrase);
+        return passphrase;
+    }
+
+    /**
+     * @param isNew whether a typed passphrase must be repeated
+     */
+    String read(boolean isNew) throws IOException {
+        var passphrase =
+                file == null
+                        ? System.getenv(ExportKey.VARIABLE)
+                        : Files.readString(file).replaceFirst("\\r?\\n\\z", "");
+        if (passphrase == null) {
+            passphrase = prompt("Passphrase for the Secrets: ");
+            if (isNew && !passphrase.isEmpty() && !passphrase.equals(prompt("Repeat it: "))) {
+                throw new IllegalArgumentException("the passphrases differ");
+            }
+        }
+        if (passphrase.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the Secrets need a passphrase: set %s or use %s%s"
+                            .formatted(
+                                    ExportKey.VARIABLE,
+                                    FLAG,
+                                    isNew ? ", or leave them readable with --no-passphrase" : ""));
+        }
+        return passphrase;
+    }
+
+    private static String prompt(String text) {
+        var console = System.console();
+        var typed = console == null || !console.isTerminal() ? null : console.readPassword(text);
+        return typed == null ? "" : new String(typed);
+    }
+
+    /** Hands a passphrase to a cluster's container, and returns the argument that names it. */
+    static String forward(String passphrase, ContainerCluster container)
+            throws IOException, InterruptedException {
+        var staged = container.stage(Path.of("passphrase"));
+        container.upload(new ByteArrayInputStream((passphrase + "\n").getBytes(UTF_8)), staged);
+        return FLAG + "=" + staged;
+    }
+}

@@ -1,0 +1,43 @@
+package dev.kaptan.agent.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.testing.ExternalCommand;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+@EnabledOnOs(OS.LINUX)
+class FsGroupPermissionsTest {
+    @TempDir Path volume;
+
+    private String shell(String script) {
+        return ExternalCommand.of("sh", "-ec", script)
+                .in(volume)
+                .run(Duration.ofMinutes(1))
+                .orThrow()
+                .strip();
+    }
+
+    @Test
+    void reachesAFileBeyondPathMax() throws IOException {
+        shell(
+                "p=$(printf '%050d/' $(seq 50)); mkdir -p a/$p b/$p; install -m 600 /dev/null"
+                        + " a/${p}file; mv a b/$p");
+        try {
+            new FsGroupPermissions((Integer) Files.getAttribute(volume, "unix:gid"))
+                    .grantWriteRecursively(volume);
+
+            assertThat(shell("find . -name file -printf %m")).isEqualTo("660");
+        } finally {
+            shell("rm -rf b");
+        }
+    }
+}
