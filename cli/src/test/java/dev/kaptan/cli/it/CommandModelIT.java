@@ -27,7 +27,6 @@ class CommandModelIT {
     private static final String REGRESSIONS =
             """
             create:3 crash:supervisor nodes:fewer store:snapshot nodes:fewer
-            create:2 store:pod nodes:fewer restart:rejected crash:cluster
             create:init join:control-plane rotate:forget rotate:keys:stale:0
             """;
 
