@@ -31,6 +31,7 @@ class RestartIT {
             """;
 
     @Test
+    @Tag("robustness")
     void optionsSurviveRestartsAndANodeIsRemovedOnlyOnRequest() {
         try (var cluster = LaunchedCluster.up(2, "--engine", "simulated", "--memory", "700Mi")) {
             cluster.get("create", "deployment", "web", "--image=nginx:1.27", "--replicas=4");
