@@ -52,6 +52,7 @@ class ConfigurationReferenceTest {
             | Variable | Description |
             |---|---|
             | `KAPTAN_HEAP` | Heap limit, if `memory` is not set |
+            | `KAPTAN_PASSPHRASE` | Passphrase of the Secrets in an [export](../how-to/clone.md) |
             | `KAPTAN_LOGGING_FORMAT` | Log format, if `logging-format` is not set |
             | `KAPTAN_NO_AOT` | If not empty, the AOT cache that speeds up starts is not used |
             | `KAPTAN_ENVTEST_CONTROLLERS` | Adds [controllers](../how-to/envtest.md#add-controllers-and-pods) to the API server of `kaptan envtest`: `true` for garbage collection and namespace deletion, `all`, or their names |

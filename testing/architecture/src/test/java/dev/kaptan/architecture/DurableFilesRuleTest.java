@@ -57,6 +57,7 @@ class DurableFilesRuleTest {
                     entry("DeepDirectories", SCRATCH),
                     entry("DockerLayerReader", SCRATCH),
                     entry("SnapshotExporter", SCRATCH),
+                    entry("SnapshotFile", "opens its RandomAccessFile only for reading"),
                     entry("HelperContainerHostAccess", SCRATCH),
                     entry("RemoteCluster", SCRATCH),
                     entry("RuntimeClassLoader", SCRATCH),
