@@ -82,8 +82,9 @@ class DirectoryCopierTest {
             shell(
                     source,
                     """
-                    echo WRITTEN 1<>written; touch -r ../early/written written; chmod 600 mode
-                    rm replaced; echo REPLACED >replaced; touch -r ../early/replaced replaced
+                    cp -a . ../before
+                    echo WRITTEN 1<>written; touch -r ../before/written written; chmod 600 mode
+                    rm replaced; echo REPLACED >replaced; touch -r ../before/replaced replaced
                     mv a c; mv b a; echo new >new
                     """);
             DirectoryCopier.copyWithoutSync(source, target, precopy, () -> {});
