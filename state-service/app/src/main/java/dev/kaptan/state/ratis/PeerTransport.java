@@ -4,6 +4,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -13,6 +14,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
@@ -94,29 +96,35 @@ final class PeerTransport {
         parameters.put(DISK_SPACE_KEY, diskSpace, ClusterDiskSpaceChecker.class);
         parameters.put(WAITERS_KEY, waiters, FollowerWaitTracker.class);
         parameters.put(TRAFFIC_METER_KEY, trafficMeter, PeerTrafficMeter.class);
+        var tls = transport.tls() == null ? null : tlsConfig(transport.tls());
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, types) ->
-                        builder.addService(service.definition())
-                                .callExecutor(new InlineExecutorSupplier())
-                                .addStreamTracerFactory(trafficMeter.serverTracerFactory()));
-        var tls = transport.tls();
+                (builder, types) -> {
+                    if (tls != null) {
+                        builder.protocolNegotiator(
+                                new CountingNegotiator(
+                                        InternalProtocolNegotiators.serverTls(
+                                                GrpcUtil.buildSslContextForServer(tls))));
+                    }
+                    return builder.addService(service.definition())
+                            .callExecutor(new InlineExecutorSupplier())
+                            .addStreamTracerFactory(trafficMeter.serverTracerFactory());
+                });
         if (tls != null) {
-            GrpcConfigKeys.TLS.setConf(
-                    parameters,
-                    GrpcTlsConfig.newBuilder()
-                            .setPrivateKey(new TlsConf.PrivateKeyConf(tls.key().toFile()))
-                            .setKeyCertificates(
-                                    new TlsConf.CertificatesConf(tls.certificate().toFile()))
-                            .setTrustCertificates(new TlsConf.CertificatesConf(tls.ca().toFile()))
-                            .setMutualTls(true)
-                            // Ratis' server would insist on OpenSSL, even where it cannot be
-                            // loaded.
-                            .setSslProvider(
-                                    OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
-                            .build());
+            GrpcConfigKeys.TLS.setConf(parameters, tls);
         }
         return parameters;
+    }
+
+    private static GrpcTlsConfig tlsConfig(RatisSettings.PeerTls tls) {
+        return GrpcTlsConfig.newBuilder()
+                .setPrivateKey(new TlsConf.PrivateKeyConf(tls.key().toFile()))
+                .setKeyCertificates(new TlsConf.CertificatesConf(tls.certificate().toFile()))
+                .setTrustCertificates(new TlsConf.CertificatesConf(tls.ca().toFile()))
+                .setMutualTls(true)
+                // Ratis' server would insist on OpenSSL, even where it cannot be loaded.
+                .setSslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                .build();
     }
 
     /** Returns the client TLS context, or null for plaintext. */

@@ -40,6 +40,8 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
     private final Map<String, RunningMember<R, M>> running =
             Collections.synchronizedMap(new LinkedHashMap<>());
 
+    private RatisSettings.PeerTls tls;
+
     /** A running member. */
     public record RunningMember<R, M>(String name, ReplicatedLog<R> log, M host) {}
 
@@ -47,6 +49,11 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
         this.directory = directory;
         this.snapshotBytes = snapshotBytes;
         this.hosts = hosts;
+    }
+
+    /** Makes the members that start from now on require each other's certificates. */
+    void useTls(RatisSettings.PeerTls files) {
+        tls = files;
     }
 
     /** Assigns addresses to the named members. */
@@ -237,7 +244,7 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
         int port = Integer.parseInt(addressOf(name).split(":")[1]);
         var transport =
                 new RatisSettings.TransportSettings(
-                        new InetSocketAddress("127.0.0.1", port), null, Duration.ofMillis(800));
+                        new InetSocketAddress("127.0.0.1", port), tls, Duration.ofMillis(800));
         return new RatisSettings(
                 own,
                 "test",
