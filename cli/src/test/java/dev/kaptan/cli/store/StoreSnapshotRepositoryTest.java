@@ -242,6 +242,13 @@ class StoreSnapshotRepositoryTest {
         var keys = new EncryptionKeyFile(data.resolve("pki/encryption.yaml"));
         var later = EncryptionConfigEditor.keyNamesIn(keys.text());
         cluster.stop();
+        var current = keys.text();
+        Files.writeString(
+                keys.path(), Files.readString(data.resolve("snapshots/keys/encryption.yaml")));
+        assertThat(run(new SnapshotCommand(), "save", "keys"))
+                .as("with an older copy of the keys")
+                .isNotZero();
+        Files.writeString(keys.path(), current);
         assertThat(run(new SnapshotCommand(), "load", "keys")).isZero();
         assertThat(EncryptionConfigEditor.keyNamesIn(keys.text()))
                 .as("the state that was replaced stays readable")

@@ -94,7 +94,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
             // Copy the encryption keys after the backup, so that they include any key added
             // meanwhile.
             if (Files.exists(keys().path())) {
-                DurableFiles.write(unfinished.resolve(KEYS), keys().text());
+                DurableFiles.write(unfinished.resolve(KEYS), keysFor(unfinished.resolve(STATE)));
             }
             if (Files.exists(previous) && !previous.equals(replaced(name))) {
                 remove(replaced(name));
@@ -111,6 +111,19 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         } finally {
             remove(unfinished);
         }
+    }
+
+    /** An older copy of the keys would make a snapshot that a later rotation leaves unreadable. */
+    private String keysFor(Path state) throws IOException {
+        var text = keys().text();
+        var missing = BackupEncryptionKeys.of(new BackupFile(state).read().view());
+        missing.removeAll(EncryptionConfigEditor.keyNamesIn(text));
+        if (!missing.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s lacks the key %s, which stored objects use: restore its newest copy, or delete them if their key is lost"
+                            .formatted(keys().path(), String.join(", ", missing)));
+        }
+        return text;
     }
 
     private static String describeVolumes(Path snapshot) throws IOException {
