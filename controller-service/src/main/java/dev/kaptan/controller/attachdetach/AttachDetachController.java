@@ -38,7 +38,9 @@ public final class AttachDetachController implements ControlLoop {
         this.context = context;
         view = new AttachmentLister(context.informers());
         executor = new AttachmentExecutor(context.client(), context.events());
-        controller = context.controllers().controller("attachdetach", WORKERS, this::reconcile);
+        controller =
+                context.clusterScopedController(
+                        "attachdetach", WORKERS, PersistentVolume.class, this::reconcile);
         addEventHandlers(context.informers());
     }
 

@@ -24,16 +24,14 @@ public final class PodCertificateRequestCleaner implements ControlLoop {
 
     public PodCertificateRequestCleaner(ManagerContext shared) {
         context = shared.of("podcertificaterequestcleaner");
+        var informer = context.informers().ofOptional(PodCertificateRequest.class);
+        requests = informer.store();
         controller =
-                context.controllers()
-                        .controller("pod_certificate_request_cleaner", 1, this::reconcile);
-        requests =
-                context.informers()
-                        .ofOptional(PodCertificateRequest.class)
-                        .handle(
-                                InformerEventHandler.onAny(
-                                        request -> controller.queue().add(ObjectKey.of(request))))
-                        .store();
+                context.controller(
+                        "pod_certificate_request_cleaner", 1, requests::get, this::reconcile);
+        informer.handle(
+                InformerEventHandler.onAny(
+                        request -> controller.queue().add(ObjectKey.of(request))));
     }
 
     @Override

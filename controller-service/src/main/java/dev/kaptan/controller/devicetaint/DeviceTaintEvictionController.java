@@ -45,12 +45,13 @@ public final class DeviceTaintEvictionController implements ControlLoop {
     public DeviceTaintEvictionController(ManagerContext shared) {
         context = shared.of("device-taint-eviction-controller");
         claimLoop =
-                context.controllers().controller("device_taint_eviction", WORKERS, this::syncClaim);
-        ruleLoop = context.controllers().controller("device_taint_rule", 1, this::syncRule);
+                context.controller(
+                        "device_taint_eviction", WORKERS, ResourceClaim.class, this::syncClaim);
         var informers = context.informers();
         lister = new TaintedDeviceLister(informers);
         claims = informers.of(ResourceClaim.class).store();
         rules = informers.ofOptional(DeviceTaintRule.class).store();
+        ruleLoop = context.controller("device_taint_rule", 1, rules::get, this::syncRule);
         informers.of(ResourceClaim.class).handle(InformerEventHandler.onAny(this::claimChanged));
         informers
                 .of(ResourceSlice.class)

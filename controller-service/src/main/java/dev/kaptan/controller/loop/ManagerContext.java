@@ -12,6 +12,8 @@ import dev.kaptan.plugin.controller.Reconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.InstantSource;
 import java.util.function.Function;
 
@@ -35,19 +37,27 @@ public record ManagerContext(
         Function<String, KubernetesClient> accounts) {
 
     /**
-     * Creates an unstarted controller whose keys are those of namespaced objects. An unexpected
-     * error in a sync reaches the object as an Event.
+     * Creates an unstarted controller. An unexpected error in a sync reaches the object as an
+     * Event.
+     *
+     * @param objects returns the object of a key, or null if it has none
      */
+    public <K> Controller<K> controller(
+            String name,
+            int workers,
+            Function<K, ? extends @Nullable HasMetadata> objects,
+            Reconciler<K> reconciler) {
+        return controllers.controller(
+                name, workers, SyncErrorReporter.around(reconciler, events, objects));
+    }
+
+    /** Like the other overload, for the keys of the objects in a shared informer. */
     public Controller<ObjectKey> controller(
             String name,
             int workers,
             Class<? extends HasMetadata> type,
             Reconciler<ObjectKey> reconciler) {
-        return controllers.controller(
-                name,
-                workers,
-                SyncErrorReporter.around(
-                        reconciler, events, key -> informers.of(type).store().get(key)));
+        return controller(name, workers, key -> informers.of(type).store().get(key), reconciler);
     }
 
     /** Like {@link #controller}, for the names of cluster-scoped objects. */
@@ -56,11 +66,8 @@ public record ManagerContext(
             int workers,
             Class<? extends HasMetadata> type,
             Reconciler<String> reconciler) {
-        return controllers.controller(
-                name,
-                workers,
-                SyncErrorReporter.around(
-                        reconciler, events, key -> informers.of(type).store().get(null, key)));
+        return controller(
+                name, workers, key -> informers.of(type).store().get(null, key), reconciler);
     }
 
     /** Returns the context of one controller, using its ServiceAccount name as its Event source. */

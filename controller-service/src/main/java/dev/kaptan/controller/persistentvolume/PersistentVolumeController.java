@@ -13,6 +13,7 @@ import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Reconciles PersistentVolumeClaims and PersistentVolumes. Steps that call a node run in a separate
@@ -65,11 +67,20 @@ public final class PersistentVolumeController implements ControlLoop {
                         context.informers().of(Node.class).store(),
                         context.events());
         executor = new VolumeSyncStepExecutor(client, directories, context.events());
-        binder = context.controllers().controller("persistent_volume", BINDERS, this::bind);
+        binder = context.controller("persistent_volume", BINDERS, this::objectOf, this::bind);
         provisioner =
-                context.controllers()
-                        .controller("volume_provisioner", PROVISIONERS, this::runNodeSteps);
+                context.controller(
+                        "volume_provisioner", PROVISIONERS, this::objectOf, this::runNodeSteps);
         addEventHandlers(context.informers());
+    }
+
+    private @Nullable HasMetadata objectOf(SyncKey key) {
+        return key.claim() != null
+                ? context.informers().of(PersistentVolumeClaim.class).store().get(key.claim())
+                : context.informers()
+                        .of(PersistentVolume.class)
+                        .store()
+                        .get(Objects.requireNonNull(key.volume()));
     }
 
     private void addEventHandlers(SharedInformers informers) {

@@ -31,7 +31,8 @@ public final class ResourceClaimController implements ControlLoop {
     public ResourceClaimController(ManagerContext shared) {
         var context = shared.of("resource-claim-controller", "resource_claim");
         podLoop = context.controller("resource_claim", 4, Pod.class, this::syncPod);
-        claimLoop = context.controllers().controller("resource_claim_users", 4, this::syncClaim);
+        claimLoop =
+                context.controller("resource_claim_users", 4, ResourceClaim.class, this::syncClaim);
         var informers = context.informers();
         pods = informers.of(Pod.class).index(ResourceClaimConsumers.index()).store();
         claims = informers.of(ResourceClaim.class).index(CacheIndex.byController()).store();

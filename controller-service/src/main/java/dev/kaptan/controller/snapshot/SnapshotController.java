@@ -67,8 +67,13 @@ public final class SnapshotController implements ControlLoop {
                         context.informers().of(Node.class).store(),
                         context.informers().of(PersistentVolume.class).store(),
                         context.clock());
-        planner = context.controllers().controller("volume_snapshot", 1, this::reconcile);
-        nodes = context.controllers().controller("snapshot_node", NODE_WORKERS, this::runNodeSteps);
+        planner = context.controller("volume_snapshot", 1, this::objectOf, this::reconcile);
+        nodes =
+                context.controller(
+                        "snapshot_node",
+                        NODE_WORKERS,
+                        key -> objectOf(new SyncKey.ContentKey(key)),
+                        this::runNodeSteps);
         crds.afterDeletion(context.informers(), planner.queue(), new SyncKey.CrdsKey());
     }
 
@@ -83,6 +88,19 @@ public final class SnapshotController implements ControlLoop {
     public void close() {
         planner.close();
         nodes.close();
+    }
+
+    private @Nullable GenericKubernetesResource objectOf(SyncKey key) {
+        return switch (key) {
+            case SyncKey.CrdsKey crdsKey -> null;
+            case SyncKey.SnapshotKey(var snapshot) ->
+                    cached(SnapshotApiConstants.SNAPSHOTS, snapshot);
+            case SyncKey.ContentKey(var content) -> cached(SnapshotApiConstants.CONTENTS, content);
+        };
+    }
+
+    private @Nullable GenericKubernetesResource cached(String plural, ObjectKey key) {
+        return context.informers().of(SnapshotApiConstants.resource(plural)).store().get(key);
     }
 
     private ReconcileResult reconcile(SyncKey key) throws InterruptedException {

@@ -41,15 +41,13 @@ public final class StorageVersionMigrationController implements ControlLoop {
     public StorageVersionMigrationController(ManagerContext shared) {
         context = shared.of("storage-version-migrator-controller");
         client = new DynamicClient(context.client());
+        var informer = context.informers().ofOptional(StorageVersionMigration.class);
+        migrations = informer.store();
         controller =
-                context.controllers().controller("storage_version_migrator", 1, this::reconcile);
-        migrations =
-                context.informers()
-                        .ofOptional(StorageVersionMigration.class)
-                        .handle(
-                                InformerEventHandler.onAny(migration ->
-                                        controller.queue().add(ObjectKey.of(migration))))
-                        .store();
+                context.controller("storage_version_migrator", 1, migrations::get, this::reconcile);
+        informer.handle(
+                InformerEventHandler.onAny(
+                        migration -> controller.queue().add(ObjectKey.of(migration))));
     }
 
     @Override

@@ -56,9 +56,6 @@ public final class TokenSecretController implements ControlLoop {
     public TokenSecretController(@Nullable String rootCa, ManagerContext context) {
         this.client = context.client();
         this.rootCa = rootCa;
-        controller =
-                context.controllers()
-                        .controller("serviceaccount_tokens_secret", WORKERS, this::reconcile);
         unlinker =
                 context.controllers().controller("serviceaccount_tokens_service", 1, this::unlink);
         secrets =
@@ -66,6 +63,12 @@ public final class TokenSecretController implements ControlLoop {
                         .of(
                                 WatchedResource.of(
                                         Secret.class, "type=kubernetes.io/service-account-token"));
+        controller =
+                context.controller(
+                        "serviceaccount_tokens_secret",
+                        WORKERS,
+                        secrets.store()::get,
+                        this::reconcile);
         secrets.handle(InformerEventHandler.onAny(this::enqueue));
         secrets.handle(InformerEventHandler.onDeleted(this::onSecretDeleted));
         context.informers()

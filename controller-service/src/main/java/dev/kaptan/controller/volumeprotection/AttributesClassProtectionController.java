@@ -28,7 +28,9 @@ public final class AttributesClassProtectionController implements ControlLoop {
     public AttributesClassProtectionController(ManagerContext context) {
         reader = context.of("volumeattributesclass-protection-controller").client();
         client = new DynamicClient(reader);
-        controller = context.controllers().controller("vac_protection", 1, this::sync);
+        controller =
+                context.clusterScopedController(
+                        "vac_protection", 1, VolumeAttributesClass.class, this::sync);
         var informers = context.informers();
         classes = informers.of(VolumeAttributesClass.class).store();
         claims = informers.of(PersistentVolumeClaim.class).store();

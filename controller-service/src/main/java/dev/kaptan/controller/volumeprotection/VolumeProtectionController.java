@@ -42,7 +42,9 @@ public final class VolumeProtectionController implements ControlLoop {
         claimsWriter = new DynamicClient(claimsClient);
         volumesWriter = new DynamicClient(context.of("pv-protection-controller").client());
         ofClaims = context.controllers().controller("pvc_protection", 2, this::syncClaims);
-        ofVolumes = context.controllers().controller("pv_protection", 2, this::syncVolume);
+        ofVolumes =
+                context.clusterScopedController(
+                        "pv_protection", 2, PersistentVolume.class, this::syncVolume);
         var informers = context.informers();
         claims = informers.of(PersistentVolumeClaim.class).store();
         volumes = informers.of(PersistentVolume.class).store();

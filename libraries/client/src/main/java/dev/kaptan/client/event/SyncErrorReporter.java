@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reports syncs that fail by a bug as Events on their objects, which {@code kaptan status} counts.
@@ -44,7 +45,7 @@ public final class SyncErrorReporter<K, T extends HasMetadata> {
     public static <K> Reconciler<K> around(
             Reconciler<K> reconciler,
             EventRecorder events,
-            Function<K, @Nullable HasMetadata> objects) {
+            Function<K, ? extends @Nullable HasMetadata> objects) {
         var errors =
                 new SyncErrorReporter<K, HasMetadata>(
                         (object, message) ->
@@ -60,19 +61,20 @@ public final class SyncErrorReporter<K, T extends HasMetadata> {
                 errors.succeeded(key);
                 return result;
             } catch (RuntimeException | StackOverflowError | LinkageError failure) {
-                errors.failed(key, objects.apply(key), failure);
+                errors.failed(key, () -> objects.apply(key), failure);
                 throw failure;
             }
         };
     }
 
     /** Reports a failure if it is unexpected and the object exists. */
-    public void failed(K key, @Nullable T object, Throwable failure) {
+    public void failed(K key, Supplier<@Nullable T> lookup, Throwable failure) {
         var cause = failure;
         while (cause.getCause() != null && !(cause instanceof Error)) {
             cause = cause.getCause();
         }
-        if (object != null && isBug(cause) && !Thread.currentThread().isInterrupted()) {
+        var object = isBug(cause) && !Thread.currentThread().isInterrupted() ? lookup.get() : null;
+        if (object != null) {
             reported.put(key, object);
             failing.accept(object, "Its sync failed unexpectedly and is retried: " + cause);
         }

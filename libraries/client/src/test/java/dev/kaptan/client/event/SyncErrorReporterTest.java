@@ -22,8 +22,8 @@ class SyncErrorReporterTest {
     @Test
     void aBugIsReportedUntilASyncSucceeds() {
         errors.failed(
-                "a", new Pod(), new IllegalStateException(new NoClassDefFoundError("Device[]")));
-        errors.failed("a", new Pod(), new NullPointerException("spec"));
+                "a", Pod::new, new IllegalStateException(new NoClassDefFoundError("Device[]")));
+        errors.failed("a", Pod::new, new NullPointerException("spec"));
         errors.succeeded("b");
         errors.succeeded("a");
         errors.succeeded("a");
@@ -39,9 +39,9 @@ class SyncErrorReporterTest {
 
     @Test
     void aFailureOfAnotherSystemIsNotReported() {
-        errors.failed("a", new Pod(), new KubernetesClientException("conflict"));
-        errors.failed("a", new Pod(), new UncheckedIOException(new IOException("refused")));
-        errors.failed("a", new Pod(), new RuntimeException(new InterruptedException()));
+        errors.failed("a", Pod::new, new KubernetesClientException("conflict"));
+        errors.failed("a", Pod::new, new UncheckedIOException(new IOException("refused")));
+        errors.failed("a", Pod::new, new RuntimeException(new InterruptedException()));
         errors.succeeded("a");
 
         assertThat(events).isEmpty();

@@ -189,7 +189,7 @@ final class PodWorker implements Runnable {
                     retry,
                     e instanceof Error ? e.toString() : e.getMessage());
             LOG.debug("pod {}", uid, e);
-            errors.failed(uid, lastKnown, e);
+            errors.failed(uid, () -> lastKnown, e);
             var nextSync = context.clock().instant().plus(retry);
             retry = Backoff.doubled(retry, MAX_RETRY);
             return earlier(nextSync, planned);
