@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param url the exact {@code iss} claim
  * @param discovery the URL of its discovery document
- * @param authorities the PEM CA certificates for its server, or empty for the JVM's trust store
+ * @param authorities the PEM CA certificates for its server, or empty for the system's CAs
  * @param audiences a token must contain one of these
  * @param algorithms the allowed signing algorithms
  */

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param groupsClaim empty if tokens carry no groups
  * @param algorithms the allowed signing algorithms, named as in RFC 7518
  * @param requiredClaims the claims and values that tokens must have
- * @param caFile the CAs for the provider's server, or null for the JVM's trust store
+ * @param caFile the CAs for the provider's server, or null for the system's CAs
  */
 public record OidcSettings(
         String issuerUrl,

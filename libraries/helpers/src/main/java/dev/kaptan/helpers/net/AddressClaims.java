@@ -2,6 +2,7 @@ package dev.kaptan.helpers.net;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -19,6 +20,11 @@ public record AddressClaims(String created, SortedMap<String, String> added) {
 
     /** Holds {@code KEY=TIME} pairs, separated by commas. Only the API server can change it. */
     public static final String ANNOTATION = "kaptan.dev/address-claims";
+
+    /** Copies the map. */
+    public AddressClaims {
+        added = Collections.unmodifiableSortedMap(new TreeMap<>(added));
+    }
 
     /** Ignores what it cannot read, because a new object's annotation is the client's. */
     public static AddressClaims of(@Nullable String created, @Nullable String annotation) {

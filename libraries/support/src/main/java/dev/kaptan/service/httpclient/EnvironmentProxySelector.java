@@ -123,11 +123,6 @@ public final class EnvironmentProxySelector extends ProxySelector {
         return credentials == null ? Map.of() : Map.of("Proxy-Authorization", credentials);
     }
 
-    /** Returns whether requests to the URI go through a proxy. */
-    public boolean usesProxy(URI uri) {
-        return proxyFor(uri).proxy() != Proxy.NO_PROXY;
-    }
-
     private ProxyConfig proxyFor(URI uri) {
         boolean secure = "https".equals(uri.getScheme());
         int port = uri.getPort() >= 0 ? uri.getPort() : secure ? HTTPS : HTTP;

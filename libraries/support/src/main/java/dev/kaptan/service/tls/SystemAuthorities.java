@@ -1,22 +1,21 @@
 package dev.kaptan.service.tls;
 
+import dev.kaptan.helpers.PemBlock;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.ArrayList;
+import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Objects;
 
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -28,8 +27,6 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class SystemAuthorities {
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemAuthorities.class);
-    private static final Pattern CERTIFICATE =
-            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     /** Reads the files on first use, which most clusters never reach. */
     private static final class OfProcess {
@@ -66,23 +63,16 @@ public final class SystemAuthorities {
         return TlsContexts.pkix(authorities);
     }
 
-    private static List<Certificate> read(Path file) {
-        var found = new ArrayList<Certificate>();
+    private static List<X509Certificate> read(Path file) {
         try {
-            var blocks = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-            while (blocks.find()) {
-                var pem =
-                        new ByteArrayInputStream(
-                                blocks.group().getBytes(StandardCharsets.ISO_8859_1));
-                try {
-                    found.add(CertificateFactory.getInstance("X.509").generateCertificate(pem));
-                } catch (CertificateException e) {
-                    LOG.warn("Skipped a CA certificate in {}: {}", file, e.getMessage());
-                }
-            }
+            return PemBlock.parseAll(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+                    .filter(block -> block.type().equals(PemBlock.CERTIFICATE))
+                    .map(PemBlock::certificate)
+                    .filter(Objects::nonNull)
+                    .toList();
         } catch (IOException e) {
             LOG.warn("Skipped the CA certificates in {}: {}", file, e.toString());
+            return List.of();
         }
-        return found;
     }
 }

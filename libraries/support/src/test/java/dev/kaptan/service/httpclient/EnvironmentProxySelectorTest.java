@@ -18,7 +18,9 @@ class EnvironmentProxySelectorTest {
 
     private static boolean isDirect(String exceptions, String url) {
         var environment = Map.of("HTTPS_PROXY", PROXY, "HTTP_PROXY", PROXY, "NO_PROXY", exceptions);
-        return !new EnvironmentProxySelector(environment).usesProxy(URI.create(url));
+        return new EnvironmentProxySelector(environment)
+                .select(URI.create(url))
+                .contains(Proxy.NO_PROXY);
     }
 
     private static Proxy proxy(Map<String, String> environment, String url) {

@@ -159,7 +159,11 @@ final class ContainerStateGenerator {
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(": "))
                         .getBytes(StandardCharsets.UTF_8);
-        int containers = PodContainer.allWithEphemeral(input.view().pod()).size();
+        var spec = input.view().pod().getSpec();
+        int containers =
+                spec.getInitContainers().size()
+                        + spec.getContainers().size()
+                        + spec.getEphemeralContainers().size();
         int length = Math.min(message.length, MAX_MESSAGE_BYTES_OF_POD / containers);
         return length == 0 ? null : new String(message, 0, length, StandardCharsets.UTF_8);
     }

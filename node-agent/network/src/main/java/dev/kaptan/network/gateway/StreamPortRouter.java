@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,39 +73,38 @@ final class StreamPortRouter implements StreamRouter {
                 port.listeners.putIfAbsent(listener.host(), Map.of());
             }
         }
-        var claimed = new HashMap<List<String>, String>();
+        var claims = new ArrayList<Claim>();
         for (var route : routes) {
             if (route.route().kind() == kind) {
                 isolation.run(
                         route.route().object(),
-                        () -> {
-                            for (var hosts :
-                                    GatewayPortRouter.attachedListeners(
-                                            route.route(), gateway, references)) {
-                                var byHost = rules.get(hosts.listener().id());
-                                if (byHost != null) {
-                                    route.route()
-                                            .claimsOn(hosts.listener())
-                                            .forEach((name, since) -> {
-                                                var earliest =
-                                                        claimed.get(
-                                                                List.of(
-                                                                        hosts.listener().id(),
-                                                                        name));
-                                                if (earliest == null
-                                                        || since.compareTo(earliest) < 0) {
-                                                    claimed.put(
-                                                            List.of(hosts.listener().id(), name),
-                                                            since);
-                                                    byHost.put(name, route);
-                                                }
-                                            });
-                                }
-                            }
-                        });
+                        () -> claims.addAll(claimsOf(route, gateway, references)));
+            }
+        }
+        claims.sort(Comparator.comparing(Claim::since));
+        for (var claim : claims) {
+            var byHost = rules.get(claim.listener());
+            if (byHost != null) {
+                byHost.putIfAbsent(claim.hostname(), claim.route());
             }
         }
         return ports;
+    }
+
+    private record Claim(String listener, String hostname, String since, ResolvedRoute route) {}
+
+    private static List<Claim> claimsOf(
+            ResolvedRoute route, ResolvedGateway gateway, GatewayReferenceResolver references) {
+        var claims = new ArrayList<Claim>();
+        for (var attached :
+                GatewayPortRouter.attachedListeners(route.route(), gateway, references)) {
+            var listener = attached.listener();
+            route.route()
+                    .claimsOn(listener)
+                    .forEach((name, since) ->
+                            claims.add(new Claim(listener.id(), name, since, route)));
+        }
+        return claims;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -52,17 +53,17 @@ public final class AddressClaimAdmission implements MutatingAdmissionPlugin {
             annotate(object, stored);
             return;
         }
-        var claims = AddressClaims.of(null, stored);
+        var times = new TreeMap<>(AddressClaims.of(null, stored).added());
         var all = claimsOf.apply(object);
         var added = new HashSet<>(all);
         added.removeAll(claimsOf.apply(old));
-        claims.added().keySet().retainAll(all);
+        times.keySet().retainAll(all);
         if (!added.isEmpty() && isContested(request, all, claimsOf)) {
             // The next second, so that the claim never ties with an object that already exists.
             var time = clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).toString();
-            added.forEach(key -> claims.added().put(key, time));
+            added.forEach(key -> times.put(key, time));
         }
-        annotate(object, claims.annotation());
+        annotate(object, new AddressClaims("", times).annotation());
     }
 
     private boolean isContested(
