@@ -77,22 +77,27 @@ class RestoredIdentityTest {
             // Everything is encrypted, as with the resource *.* in an EncryptionConfiguration.
             Map.of(
                             "persistentvolumes/pvc-1",
-                                    "{'spec':{'local':{'path':'"
-                                            + original.resolve(VOLUME)
-                                            + "'}}}",
+                            "{'spec':{'local':{'path':'" + original.resolve(VOLUME) + "'}}}",
                             "minions/alpha",
-                                    "{'metadata':{'name':'alpha'},'spec':{'podCIDR':'10.250.0.0/24'}}",
-                            "services/specs/default/dns", "{'spec':{'clusterIPs':['172.20.0.10']}}",
+                            "{'metadata':{'name':'alpha'},'spec':{'podCIDR':'10.250.0.0/24'}}",
+                            "services/specs/default/dns",
+                            "{'spec':{'clusterIPs':['172.20.0.10']}}",
                             "services/specs/default/web",
-                                    "{'spec':{'clusterIPs':['172.20.7.10'],'externalIPs':['192.0.2.1']}}",
+                            "{'spec':{'clusterIPs':['172.20.7.10'],'externalIPs':['192.0.2.1']}}",
+                            "services/specs/default/any",
+                            "{'spec':{'ports':[{'nodePort':30001}]}}",
+                            "services/specs/default/chosen",
+                            "{'metadata':{'managedFields':[{'f:nodePort':{}}]},'spec':{'ports':[{'nodePort':30002}]}}",
                             "pods/default/web",
-                                    "{'metadata':{'uid':'"
-                                            + UID
-                                            + "'},'spec':{'nodeName':'alpha'},'status':{'phase':'Running','podIP':'10.250.0.2'}}",
+                            "{'metadata':{'uid':'"
+                                    + UID
+                                    + "'},'spec':{'nodeName':'alpha'},'status':{'phase':'Running','podIP':'10.250.0.2'}}",
                             "configmaps/default/owned",
-                                    "{'metadata':{'ownerReferences':[{'uid':'" + UID + "'}]}}",
-                            "secrets/default/login", "{'data':{'password':'czNjcmV0'}}",
-                            "secrets/kube-system/bootstrap-token-abcdef", "{'data':{}}")
+                            "{'metadata':{'ownerReferences':[{'uid':'" + UID + "'}]}}",
+                            "secrets/default/login",
+                            "{'data':{'password':'czNjcmV0'}}",
+                            "secrets/kube-system/bootstrap-token-abcdef",
+                            "{'data':{}}")
                     .forEach((name, json) -> {
                         var key = "/registry/" + name;
                         var value =
@@ -215,6 +220,11 @@ class RestoredIdentityTest {
         assertThat(run(copy, new RestoreCommand(), file.toString(), right)).isZero();
 
         assertThat(read("secrets/default/login", "/data/password")).isEqualTo("czNjcmV0");
+        assertThat(read("services/specs/default/any", "/spec/ports/0/nodePort"))
+                .matches("3\\d{4}")
+                .isNotIn("30001", "30002");
+        assertThat(read("services/specs/default/chosen", "/spec/ports/0/nodePort"))
+                .isEqualTo("30002");
         assertThat(
                         BackupEncryptionKeys.of(
                                 new MemberDataDirectory(copy.resolve("state")).read().view()))

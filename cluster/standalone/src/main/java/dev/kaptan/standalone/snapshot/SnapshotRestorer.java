@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 
 /** Replaces a stopped cluster's store and volumes in one commit, for a load, restore or clone. */
 public record SnapshotRestorer(Path dataDirectory) {
@@ -93,6 +94,7 @@ public record SnapshotRestorer(Path dataDirectory) {
             throws IOException {
         try (var objects = new StoredObjects(saved.store(), dataDirectory)) {
             if (saved.isExport()) {
+                NodePortReallocator.reallocate(objects, new SplittableRandom());
                 for (var secret : objects.under("secrets/")) {
                     StoredObjects.put(
                             saved.store(),

@@ -21,6 +21,9 @@ record NftBaseChains(ProxySettings settings) {
      * address, which every host has, so they are masqueraded. An interval set takes {@code ct
      * protocol}, because nft 1.0.6 miscompiles {@code meta l4proto} there.
      *
+     * <p>The ports of all clusters on a host match any local address. The chains {@code own_*} run
+     * earlier, so that a node's own address always leads to its own cluster.
+     *
      * <p>Format arguments: the match that a packet in the prerouting hook must satisfy to reach
      * Services, the mask of a node's Pod CIDR, the loopback address, the bridge address and the
      * Service CIDRs.
@@ -54,6 +57,19 @@ record NftBaseChains(ProxySettings settings) {
             chain host_port_output {
               type nat hook output priority -90
               ip daddr . ip protocol . th dport @listening return
+              fib daddr type local jump host_port
+            }
+            chain own_prerouting {
+              type nat hook prerouting priority dstnat - 5
+              ip daddr != @bridged return
+              %1$s fib daddr type local jump lead
+              fib daddr type local jump host_port
+            }
+            chain own_output {
+              type nat hook output priority -105
+              ip daddr != @bridged return
+              ip daddr . ip protocol . th dport @listening return
+              fib daddr type local jump lead
               fib daddr type local jump host_port
             }
             chain postrouting {

@@ -343,4 +343,33 @@ class IsolationTrafficTest {
             testNetwork.node.sh("ip link set lan mtu 1500");
         }
     }
+
+    /** A clone has the host ports and the chosen node ports of its original. */
+    @Test
+    void anotherClusterTakesNoPortAtTheNodesOwnAddress() throws Exception {
+        install(false);
+        nft(
+                testNetwork.node,
+                """
+                nft -f - <<END
+                delete table ip engine
+                table ip clone {
+                  chain ports { fib daddr type local meta l4proto { tcp, udp } th dport { %d, %d } redirect to :%d; }
+                  chain prerouting { type nat hook prerouting priority -100; jump ports; }
+                  chain output { type nat hook output priority -100; jump ports; }
+                }
+                END
+                """
+                        .formatted(HOST_PORT, SERVICE.nodePort(), TestNetwork.TARGET_PORT));
+        try {
+            for (var host : List.of(testNetwork.node, testNetwork.pod)) {
+                for (int port : List.of(HOST_PORT, SERVICE.nodePort())) {
+                    assertThat(new EchoClient(host, null).request("tcp", TestNetwork.BRIDGE, port))
+                            .startsWith("p1 ");
+                }
+            }
+        } finally {
+            nft(testNetwork.node, "nft delete table ip clone");
+        }
+    }
 }

@@ -44,6 +44,10 @@ public final class ServiceAllocator implements IpAndPortAllocator {
 
     /** The node port range, inclusive at both ends. */
     public record NodePortRange(int first, int last) {
+
+        /** Upstream's default. */
+        public static final NodePortRange DEFAULT = new NodePortRange(30000, 32767);
+
         boolean contains(int port) {
             return first <= port && port <= last;
         }
