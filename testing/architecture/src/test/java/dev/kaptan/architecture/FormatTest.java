@@ -9,12 +9,16 @@ import com.google.googlejavaformat.java.JavaFormatterOptions;
 import com.google.googlejavaformat.java.RemoveUnusedImports;
 import com.google.googlejavaformat.java.StringWrapper;
 
+import dev.kaptan.service.Sha256;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 class FormatTest {
 
@@ -22,24 +26,40 @@ class FormatTest {
     private static final Formatter FORMATTER =
             new Formatter(JavaFormatterOptions.builder().style(STYLE).build());
 
+    /** The hashes of the sources that this version of the formatter has accepted. */
+    private static final Path FORMATTED =
+            Path.of(
+                    "target",
+                    "formatted-" + Formatter.class.getPackage().getImplementationVersion());
+
     @Test
     void everySourceIsFormattedWithGoogleJavaFormat() throws Exception {
         var rewrite = "format".equals(System.getProperty("kaptan.rewrite"));
+        var known =
+                Files.exists(FORMATTED)
+                        ? Set.copyOf(Files.readAllLines(FORMATTED))
+                        : Set.<String>of();
+        var formatted = ConcurrentHashMap.<String>newKeySet();
         var unformatted =
                 SourceTree.javaFiles().parallelStream()
-                        .filter(file -> !isFormatted(file, rewrite))
+                        .filter(file -> !isFormatted(file, rewrite, known, formatted))
                         .map(SourceTree.ROOT::relativize)
                         .toList();
+        Files.write(FORMATTED, formatted);
         assertThat(unformatted)
                 .as("rewrite with: mvn -pl testing/architecture test -Dkaptan.rewrite=format")
                 .isEmpty();
     }
 
-    private static boolean isFormatted(Path file, boolean rewrite) {
+    private static boolean isFormatted(
+            Path file, boolean rewrite, Set<String> known, Set<String> hashes) {
         try {
             var source = Files.readString(file);
-            var formatted = formatted(file, source);
-            if (rewrite && !formatted.equals(source)) {
+            var hash = Sha256.hex(source);
+            var formatted = known.contains(hash) ? source : formatted(file, source);
+            if (formatted.equals(source)) {
+                hashes.add(hash);
+            } else if (rewrite) {
                 Files.writeString(file, formatted);
             }
             return rewrite || formatted.equals(source);
