@@ -11,7 +11,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
 {{- define "kaptan.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag }}
+{{ .Values.image.repository }}:{{ kindIs "string" .Values.image.tag | ternary .Values.image.tag (int64 .Values.image.tag) }}
 {{- end }}
 
 {{/* The store members' names, as listed in their certificate. */}}
@@ -97,6 +97,18 @@ topologySpreadConstraints:
 {{- end }}
 {{- $sibling := ternary (add $network $size) (sub $network $size) (eq (mod (div $network $size) 2) 0) }}
 {{- printf "%d.%d.%d.0/%s" (div $sibling 65536) (mod (div $sibling 256) 256) (mod $sibling 256) (last $parts) }}
+{{- end }}
+
+{{/* Whether two CIDRs of at most /24 overlap: "true" or nothing. */}}
+{{- define "kaptan.overlap" -}}
+{{- $size := 1 }}
+{{- range until (int (sub 24 (min (atoi (base (first .))) (atoi (base (last .)))))) }}{{ $size = mul $size 2 }}{{ end }}
+{{- $blocks := list }}
+{{- range . }}
+{{- $octets := splitList "." . }}
+{{- $blocks = append $blocks (div (add (mul (atoi (index $octets 0)) 65536) (mul (atoi (index $octets 1)) 256) (atoi (index $octets 2))) $size) }}
+{{- end }}
+{{- if eq (first $blocks) (last $blocks) }}true{{ end }}
 {{- end }}
 
 {{/* Only /healthz is served, unless Prometheus scrapes the port. */}}

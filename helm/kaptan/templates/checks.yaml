@@ -1,6 +1,12 @@
 {{- /* The rules across values, which the schema could not explain. */}}
-{{- $_ := include "kaptan.loadBalancerCidr" . }}
+{{- $loadBalancers := include "kaptan.loadBalancerCidr" . }}
 {{- with .Values }}
+{{- if include "kaptan.overlap" (list .podCidr .serviceCidr) }}
+{{- fail (printf "podCidr %s overlaps serviceCidr %s" .podCidr .serviceCidr) }}
+{{- end }}
+{{- if include "kaptan.overlap" (list .podCidr $loadBalancers) }}
+{{- fail (printf "podCidr %s overlaps %s, the range beside serviceCidr that LoadBalancers get" .podCidr $loadBalancers) }}
+{{- end }}
 {{- if and .join.address (has .ipFamily (list "ipv6" "dual")) }}
 {{- fail "join.address requires ipFamily=ipv4" }}
 {{- end }}

@@ -2,6 +2,7 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.testing.ExternalCommand;
@@ -30,6 +31,10 @@ class HelmValuesTest {
                     state.extraVolumeMounts[0].name=data               | mountPath
                     podCidr=10.300.0.0/16                              | podCidr
                     serviceCidr=10.96.1.0/16                           | serviceCidr 10.96.1.0/16 does not start at the first address
+                    podCidr=10.0.0.0/8                                 | podCidr 10.0.0.0/8 overlaps serviceCidr
+                    podCidr=10.96.128.0/20                             | podCidr 10.96.128.0/20 overlaps serviceCidr
+                    podCidr=10.97.0.0/16                               | overlaps 10.97.0.0/16, the range beside
+                    kubernetesVersion=1.99                             | kubernetesVersion
                     oidc.issuerUrl=http://login,oidc.clientId=a        | oidc.issuerUrl
                     oidc.issuerUrl=https://login                       | oidc.issuerUrl and oidc.clientId require each other
                     oidc.scopes={email}                                | oidc.scopes must include openid
@@ -79,6 +84,18 @@ class HelmValuesTest {
     void withoutJoinNoServiceGetsTheKeyOfTheCa() {
         assertThat(template(HelmRelease.ALL_FEATURES).orThrow())
                 .doesNotContain("--signer", "ca.key");
+    }
+
+    @Test
+    void theChartTakesEveryServedReleaseAndANumberAsTag() {
+        for (var version : KubernetesRelease.versions()) {
+            assertThat(
+                            template(
+                                            "--set=image.tag=20270101,podCidr=10.98.0.0/16,kubernetesVersion="
+                                                    + version)
+                                    .orThrow())
+                    .contains("kaptan:20270101", "kubernetes-version=" + version);
+        }
     }
 
     private static ExternalCommand.Result template(String values) {
