@@ -8,6 +8,7 @@ import dev.kaptan.api.engine.server.ChainPorts;
 import dev.kaptan.api.engine.server.HandlerChain;
 import dev.kaptan.api.engine.server.RequestFilter;
 import dev.kaptan.api.engine.server.RequestLimits;
+import dev.kaptan.api.engine.server.authentication.AccessListeners;
 import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.webhook.WebhookClient;
@@ -17,7 +18,6 @@ import dev.kaptan.gateway.engine.HeapUsageMonitor;
 import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.login.LoginFilter;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
-import dev.kaptan.gateway.security.ProviderAuthenticator;
 import dev.kaptan.gateway.swagger.SwaggerUiFilter;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.gateway.trace.PodCapturingValueTransformer;
@@ -25,6 +25,7 @@ import dev.kaptan.gateway.trace.RequestTraceExporter;
 import dev.kaptan.gateway.ui.LoginCodeHandler;
 import dev.kaptan.gateway.ui.WebUiFilter;
 import dev.kaptan.gateway.ui.WebUiSessions;
+import dev.kaptan.plugin.authorization.AccessListener;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -32,6 +33,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -52,6 +55,7 @@ public final class Gateway implements AutoCloseable {
     private final GatewayProperties properties;
     private final Cleanups cleanups;
     private final WebUiSessions sessions = new WebUiSessions(Clock.systemUTC(), new SecureRandom());
+    private final GatewaySecurity security;
     private final EngineStarter engine;
     private final HttpsServer server;
 
@@ -60,18 +64,18 @@ public final class Gateway implements AutoCloseable {
         this.properties = context.properties();
         this.cleanups = cleanups;
         var metrics = GatewayMetrics.register(context.meters(), properties.release(), cleanups);
-        var security = new GatewaySecurity(properties, context.meters(), sessions, cleanups);
+        security = new GatewaySecurity(properties, context.meters(), sessions, cleanups);
         var tls = security.serverTls();
         var tokens = security.tokens(context.providers());
         var backends = new GatewayBackends(properties, context.local().endpoints());
         var keys = keys(properties.serviceAccount());
-        var config = engineConfig(security, tokens, keys, backends);
+        var config = engineConfig(tokens, keys, backends);
         engine = cleanups.own(new EngineStarter(port -> factory.start(config.apply(port))));
+        var listeners = new AccessListeners(context.plugins());
         var authenticator =
-                ProviderAuthenticator.of(
-                        engine, tls.clientAuthorities(), tokens, Clock.systemUTC());
+                tokens.authenticator(engine, tls.clientAuthorities(), listeners, Clock.systemUTC());
         var requests =
-                cleanups.own(handlerChain(metrics, security, keys))
+                cleanups.own(handlerChain(metrics, keys, listeners))
                         .entry(authenticator)
                         .forwardingTo(backends.forwarder(metrics));
         context.local().connect(requests, engine);
@@ -113,45 +117,50 @@ public final class Gateway implements AutoCloseable {
 
     /** Reads all files now, so that an invalid one stops the start. The argument is the port. */
     private IntFunction<ApiServerConfig> engineConfig(
-            GatewaySecurity security,
             AuthenticatorConfig tokens,
             ApiServerConfig.ServiceAccountKeys keys,
             GatewayBackends backends) {
-        var authorizers = security.authorizers();
+        var access = new ApiServerConfig.Security(keys, tokens.all(), security.authorizer());
         var values = security.storedValues();
-        var extensions = backends.aggregation();
-        var webhooks = cleanups.own(new WebhookClient());
-        var bridge = properties.bridgeAddress();
-        return port ->
-                new ApiServerConfig(
+        var storage =
+                new ApiServerConfig.Storage(
                         context.store(),
                         context.traceEndpoint() == null
                                 ? values
-                                : new PodCapturingValueTransformer(values),
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        properties.serviceCidr(),
-                        ApiServerConfig.PortRange.NODE_PORTS,
-                        bridge != null
-                                ? bridge
-                                : AdvertiseAddressResolver.of(
-                                        properties.advertiseAddress(),
-                                        properties.listen().address()),
-                        port,
-                        bridge != null,
-                        keys,
-                        tokens.all(),
-                        authorizers,
+                                : new PodCapturingValueTransformer(values));
+        var servers =
+                new ApiServerConfig.Backends(
+                        cleanups.own(new WebhookClient()),
+                        backends.usage(),
+                        backends.components(),
+                        backends.aggregation());
+        var features =
+                new ApiServerConfig.Features(
+                        ServedApis.all(properties.release()),
                         new AdmissionConfig(
                                 properties.enabledAdmissionPlugins(),
                                 properties.disabledAdmissionPlugins(),
                                 properties.podSecurity().config()),
-                        webhooks,
-                        backends.usage(),
-                        backends.components(),
-                        extensions,
-                        ServedApis.all(properties.release()),
                         context.plugins());
+        return port ->
+                new ApiServerConfig(
+                        storage,
+                        network(port),
+                        access,
+                        servers,
+                        features,
+                        Clock.systemUTC(),
+                        new SecureRandom());
+    }
+
+    private ApiServerConfig.Network network(int port) {
+        var bridge = properties.bridgeAddress();
+        var address =
+                bridge != null
+                        ? bridge
+                        : AdvertiseAddressResolver.of(
+                                properties.advertiseAddress(), properties.listen().address());
+        return new ApiServerConfig.Network(properties.serviceCidr(), address, port, bridge != null);
     }
 
     private static ApiServerConfig.ServiceAccountKeys keys(GatewayProperties.ServiceAccount files) {
@@ -163,8 +172,8 @@ public final class Gateway implements AutoCloseable {
 
     private HandlerChain handlerChain(
             RequestMetrics metrics,
-            GatewaySecurity security,
-            ApiServerConfig.ServiceAccountKeys keys) {
+            ApiServerConfig.ServiceAccountKeys keys,
+            AccessListener listener) {
         var limits = properties.limits();
         var login =
                 new LoginFilter(
@@ -190,6 +199,7 @@ public final class Gateway implements AutoCloseable {
                                                         ui, other -> swaggerUi.filter(other, api))),
                         security.auditor(),
                         UnaryOperator.identity(),
+                        listener,
                         tracing(),
                         Map.of(LoginCodeHandler.PATH, new LoginCodeHandler(sessions)::serve)));
     }
@@ -199,6 +209,14 @@ public final class Gateway implements AutoCloseable {
         return endpoint == null
                 ? RequestFilter.NONE
                 : cleanups.own(new RequestTraceExporter(endpoint)).filter(Clock.systemUTC());
+    }
+
+    /** Returns what an administrator must be able to confirm after a start. */
+    String describe() {
+        var issuers = new ArrayList<>(List.of(properties.serviceAccount().issuer()));
+        security.oidcProviders().forEach(provider -> issuers.add(provider.url()));
+        return "Listening on port %d, with the token issuers %s and the plugins %s"
+                .formatted(server.listener().port(), issuers, context.plugins());
     }
 
     EngineStarter engine() {

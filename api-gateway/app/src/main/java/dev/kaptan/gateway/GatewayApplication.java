@@ -5,6 +5,8 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.spring.AuthorizationManagerAdapter;
+import dev.kaptan.plugin.spring.SecurityEventPublisher;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
 import dev.kaptan.service.boot.AddedAutoConfigurations;
@@ -17,6 +19,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -25,12 +29,13 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 import org.springframework.security.authentication.AuthenticationProvider;
 
+import java.util.ArrayList;
 import java.util.Map;
 
 /**
@@ -42,6 +47,8 @@ import java.util.Map;
 @EnableConfigurationProperties(GatewayProperties.class)
 @Import(UnknownPropertyCheck.class)
 public class GatewayApplication {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayApplication.class);
 
     @Bean
     PrometheusMeterRegistry meters() {
@@ -63,22 +70,30 @@ public class GatewayApplication {
             ObjectProvider<AuthenticationProvider> providers,
             ObjectProvider<InProcessGateway> local,
             ObjectProvider<Gateway.EngineFactory> engine,
-            Environment environment) {
+            ApplicationContext beans) {
+        var added = new ArrayList<Plugin>(AuthorizationManagerAdapter.ofBeans(beans));
+        plugins.orderedStream().forEach(added::add);
+        added.add(new SecurityEventPublisher(beans));
         return Gateway.of(
                 new GatewayContext(
                         properties,
                         meters,
                         store,
-                        Plugins.of(plugins.orderedStream().toList()),
+                        Plugins.of(added),
                         providers.orderedStream().toList(),
                         local.getIfAvailable(InProcessGateway::new),
-                        TracingProperty.endpoint(environment::getProperty)),
+                        TracingProperty.endpoint(beans.getEnvironment()::getProperty)),
                 engine.getIfAvailable(() -> ApiServer::start));
     }
 
     @Bean
     ServiceLifecycle httpsServer(Gateway gateway) {
-        return new ServiceLifecycle(gateway.server()::start, gateway.server()::stop);
+        return new ServiceLifecycle(
+                () -> {
+                    gateway.server().start();
+                    LOG.info(gateway.describe());
+                },
+                gateway.server()::stop);
     }
 
     /** Starts the gateway in this JVM. Closing the context stops it. */

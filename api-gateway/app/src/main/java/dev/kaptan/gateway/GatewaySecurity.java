@@ -1,13 +1,13 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
-import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
+import dev.kaptan.api.engine.authorization.AuthorizerFactory;
 import dev.kaptan.api.engine.server.Auditor;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.gateway.audit.PolicyAuditor;
 import dev.kaptan.gateway.authorization.AuthorizationConfigFile;
-import dev.kaptan.gateway.authorization.ReloadingAuthorizerChainFactory;
+import dev.kaptan.gateway.authorization.AuthorizerChainFactory;
 import dev.kaptan.gateway.kms.KmsPluginPool;
 import dev.kaptan.gateway.oidc.OidcAndAnonymousConfig;
 import dev.kaptan.gateway.oidc.OidcProvider;
@@ -16,6 +16,7 @@ import dev.kaptan.gateway.reload.ConfigReloadMetrics;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.security.AnonymousAccess;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
+import dev.kaptan.gateway.security.SpringSecurityAuthorizer;
 import dev.kaptan.gateway.security.StaticTokenAuthenticator;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
@@ -155,10 +156,22 @@ final class GatewaySecurity {
                 : fromFile;
     }
 
-    AuthorizerChainFactory authorizers() {
+    /** Returns the factory of Spring Security's managers, which follow the configuration file. */
+    AuthorizerFactory authorizer() {
+        var modes = authorizationModes();
+        return (node, rbac, added) -> {
+            var current =
+                    new DerivedValue<>(
+                            modes,
+                            order -> new SpringSecurityAuthorizer(order.of(node, rbac), added));
+            return (user, request) -> current.get().authorize(user, request);
+        };
+    }
+
+    private Supplier<AuthorizerChainFactory> authorizationModes() {
         var file = properties.authorizationConfig();
         if (file == null) {
-            return AuthorizerChainFactory.NODE_RBAC;
+            return () -> AuthorizerChainFactory.NODE_RBAC;
         }
         var policy = properties.authorizationPolicyFile();
         Supplier<AuthorizationConfigFile.LoadedConfig> contents =
@@ -167,7 +180,7 @@ final class GatewaySecurity {
                         AuthorizationConfigFile.LoadedConfig::referencedFiles,
                         _ -> AuthorizationConfigFile.read(file, policy),
                         reloadMetrics("authorization"));
-        return new ReloadingAuthorizerChainFactory(() -> contents.get().order());
+        return () -> contents.get().order();
     }
 
     /**

@@ -69,6 +69,11 @@ public final class TestGateway implements AutoCloseable {
                 });
     }
 
+    /** Starts a gateway with the real engine and an application's configuration class. */
+    static TestGateway withBeans(Path folder, Class<?> configuration) throws IOException {
+        return start(folder, ApiServer::start, "--spring.main.sources=" + configuration.getName());
+    }
+
     /** Starts one of several gateways on a shared store, which the test must close. */
     static TestGateway on(KeyValueStore store, Path folder, String... more) throws IOException {
         return new TestGateway(

@@ -4,6 +4,8 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.spring.AuthenticationProviderAdapter;
+import dev.kaptan.plugin.spring.AuthorizationManagerAdapter;
+import dev.kaptan.plugin.spring.SecurityEventPublisher;
 import dev.kaptan.service.boot.UnknownPropertyCheck;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,12 +20,15 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
+import org.springframework.util.ClassUtils;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -38,13 +43,22 @@ import java.util.Optional;
 @Import(UnknownPropertyCheck.class)
 public final class KaptanClusterAutoConfiguration {
 
+    private static final String AUTHORIZATION_MANAGER =
+            "org.springframework.security.authorization.AuthorizationManager";
+
     @Bean
     @ConditionalOnMissingBean
     KaptanCluster kaptanCluster(
             KaptanClusterProperties properties,
             ObjectProvider<Plugin> plugins,
-            ObjectProvider<ClusterBuilderCustomizer> customizers) {
-        var builder = KaptanCluster.builder().plugins(plugins.orderedStream().toList());
+            ObjectProvider<ClusterBuilderCustomizer> customizers,
+            ApplicationContext beans) {
+        var builder = KaptanCluster.builder();
+        if (ClassUtils.isPresent(AUTHORIZATION_MANAGER, beans.getClassLoader())) {
+            builder.plugins(AuthorizationManagerAdapter.ofBeans(beans))
+                    .plugins(List.of(new SecurityEventPublisher(beans)));
+        }
+        builder.plugins(plugins.orderedStream().toList());
         try {
             properties.applyTo(builder);
             customizers.orderedStream().forEach(customizer -> customizer.customize(builder));

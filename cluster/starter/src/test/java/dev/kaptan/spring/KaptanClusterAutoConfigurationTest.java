@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
@@ -27,7 +28,11 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authorization.AuthorizationDecision;
+import org.springframework.security.authorization.AuthorizationManager;
+import org.springframework.security.authorization.event.AuthorizationDeniedEvent;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.server.resource.authentication.OpaqueTokenAuthenticationProvider;
@@ -39,7 +44,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 @ExtendWith(OutputCaptureExtension.class)
 class KaptanClusterAutoConfigurationTest {
@@ -59,6 +66,18 @@ class KaptanClusterAutoConfigurationTest {
                             .put("author", request.user().name());
                 }
             };
+        }
+
+        final List<String> denied = new CopyOnWriteArrayList<>();
+
+        @Bean
+        AuthorizationManager<RequestInfo> noDiscovery() {
+            return (caller, request) -> new AuthorizationDecision(!request.path().equals("/apis"));
+        }
+
+        @EventListener
+        void onDenial(AuthorizationDeniedEvent<RequestInfo> event) {
+            denied.add(event.getAuthentication().get().getName() + " " + event.getObject().path());
         }
 
         @Bean
@@ -116,6 +135,10 @@ class KaptanClusterAutoConfigurationTest {
             assertThat(user.getGroups()).containsExactly("woodcutters", "system:authenticated");
             assertThatThrownBy(() -> thief.resource(new SelfSubjectReview()).create())
                     .hasMessageContaining("Unauthorized");
+            assertThat(ali.raw("/api")).contains("APIVersions");
+            assertThatThrownBy(() -> ali.raw("/apis"))
+                    .hasMessageContaining("denied by noDiscovery");
+            assertThat(context.getBean(Application.class).denied).containsExactly("ali /apis");
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig)))
                     .isEqualTo("rw-------");
 

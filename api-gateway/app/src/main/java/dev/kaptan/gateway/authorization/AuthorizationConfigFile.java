@@ -5,7 +5,6 @@ import static dev.kaptan.gateway.config.StrictConfigReader.require;
 import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
 import static dev.kaptan.gateway.config.StrictConfigReader.required;
 
-import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;

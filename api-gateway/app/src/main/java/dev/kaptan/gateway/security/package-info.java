@@ -1,6 +1,7 @@
 /**
- * All authentication, impersonation and authorization of requests, built on Spring Security. This
- * package never reads a request body.
+ * Makes every authorization decision with Spring Security's {@code AuthorizationManager}s, and
+ * orders the authenticators of a gateway (ADR 116). The engine evaluates the rules. This package
+ * never reads a request body.
  */
 @NullMarked
 package dev.kaptan.gateway.security;

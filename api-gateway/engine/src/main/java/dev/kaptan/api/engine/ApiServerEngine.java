@@ -1,42 +1,7 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.admission.AddressClaimAdmission;
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.CsrRequesterAdmission;
-import dev.kaptan.api.engine.admission.DefaultIngressClass;
-import dev.kaptan.api.engine.admission.DefaultStorageClass;
-import dev.kaptan.api.engine.admission.DefaultTolerationSeconds;
-import dev.kaptan.api.engine.admission.IgnoredFieldWarner;
-import dev.kaptan.api.engine.admission.NamespaceLifecycle;
-import dev.kaptan.api.engine.admission.NodeRestriction;
-import dev.kaptan.api.engine.admission.OwnerReferencesPermissionEnforcement;
-import dev.kaptan.api.engine.admission.PersistentVolumeClaimResize;
-import dev.kaptan.api.engine.admission.PodResizeValidator;
-import dev.kaptan.api.engine.admission.PodSecurityAdmission;
-import dev.kaptan.api.engine.admission.PriorityAdmission;
-import dev.kaptan.api.engine.admission.RbacEscalationAdmission;
-import dev.kaptan.api.engine.admission.RuntimeClassAdmission;
-import dev.kaptan.api.engine.admission.ServiceAccountAdmission;
-import dev.kaptan.api.engine.admission.StorageObjectInUseProtection;
-import dev.kaptan.api.engine.admission.TaintNodesByCondition;
-import dev.kaptan.api.engine.admission.certificate.CertificateApproval;
-import dev.kaptan.api.engine.admission.certificate.CertificateSigning;
-import dev.kaptan.api.engine.admission.certificate.CertificateSubjectRestriction;
-import dev.kaptan.api.engine.admission.certificate.ClusterTrustBundleAttest;
-import dev.kaptan.api.engine.admission.certificate.CsrConditionTimeDefaulter;
 import dev.kaptan.api.engine.admission.certificate.Pkcs10Validator;
-import dev.kaptan.api.engine.admission.certificate.PodCertificateVerifier;
-import dev.kaptan.api.engine.admission.device.DeviceRequestAdmission;
-import dev.kaptan.api.engine.admission.device.DeviceTaintTimeDefaulter;
-import dev.kaptan.api.engine.admission.limitrange.LimitRanger;
-import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
-import dev.kaptan.api.engine.admission.mutation.GuardedAdmission;
-import dev.kaptan.api.engine.admission.policy.MutatingPolicyAdmission;
-import dev.kaptan.api.engine.admission.policy.ValidatingPolicyAdmission;
-import dev.kaptan.api.engine.admission.quota.ResourceQuotaAdmission;
-import dev.kaptan.api.engine.admission.webhook.AdmissionWebhookInvoker;
-import dev.kaptan.api.engine.admission.webhook.MutatingAdmissionWebhook;
-import dev.kaptan.api.engine.admission.webhook.ValidatingAdmissionWebhook;
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authentication.token.BootstrapTokenAuthenticator;
 import dev.kaptan.api.engine.authentication.token.ServiceAccountTokenService;
@@ -47,7 +12,6 @@ import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
 import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
-import dev.kaptan.api.engine.bootstrap.MandatoryFlowControlAdmission;
 import dev.kaptan.api.engine.bootstrap.StartupSteps;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheckRunner;
@@ -62,7 +26,6 @@ import dev.kaptan.api.engine.explain.AccessExplainer;
 import dev.kaptan.api.engine.extension.aggregation.ApiAggregator;
 import dev.kaptan.api.engine.extension.crd.CrdController;
 import dev.kaptan.api.engine.extension.crd.CrdConverterFactory;
-import dev.kaptan.api.engine.extension.crd.TerminatingCrdAdmission;
 import dev.kaptan.api.engine.extension.metrics.MetricsApi;
 import dev.kaptan.api.engine.extension.metrics.MetricsKinds;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
@@ -148,19 +111,24 @@ final class ApiServerEngine implements ApiServer {
         this.config = config;
         this.registry =
                 new ResourceRegistry(
-                        builtInKinds(config.apis().release()),
-                        config.store(),
-                        config.storedValues());
+                        builtInKinds(config.features().apis().release()),
+                        config.storage().store(),
+                        config.storage().transformer());
         this.resources = registry.current();
-        this.disabledKinds = new DisabledKinds(resources.kinds(), config.apis());
+        this.disabledKinds = new DisabledKinds(resources.kinds(), config.features().apis());
         this.health =
-                new HealthCheckRunner(config.store(), config.storedValues(), resources::unsynced);
+                new HealthCheckRunner(
+                        config.storage().store(),
+                        config.storage().transformer(),
+                        resources::unsynced);
         this.roles = new RbacAuthorizer(resources);
         this.flows = new FlowRulesCache(resources);
         var nodes = new NodeAuthorizer(resources, request -> roles.allows("system:node", request));
         this.authorizer =
-                AddedAuthorizers.around(config.authorizers().of(nodes, roles), config.plugins());
-        var keys = config.serviceAccounts();
+                config.security()
+                        .authorizer()
+                        .create(nodes, roles, AddedAuthorizers.of(config.features().plugins()));
+        var keys = config.security().serviceAccounts();
         var tokenKeys = new TokenKeys(keys.signing(), keys.verification());
         this.tokens =
                 new ServiceAccountTokenService(resources, tokenKeys, keys.issuer(), config.clock());
@@ -170,14 +138,17 @@ final class ApiServerEngine implements ApiServer {
                                 withServerAudience(
                                         new BootstrapTokenAuthenticator(resources, config.clock())),
                                 tokens,
-                                withServerAudience(TokenAuthenticators.added(config.plugins()))));
+                                withServerAudience(
+                                        TokenAuthenticators.added(config.features().plugins()))));
         this.issuer = new OidcDiscoveryHandler(tokenKeys, keys.issuer());
-        var ranges = ServiceIpRange.parse(config.serviceCidr());
+        var ranges = ServiceIpRange.parse(config.network().serviceCidr());
         this.services = services(config, resources, ranges);
-        var admission = admission();
+        var admission =
+                new AdmissionChainFactory(config, registry, authorizer, roles)
+                        .create(() -> serving, this::isCrdTerminating);
         var pipeline =
                 new WritePipeline(
-                        config.apis().release(),
+                        config.features().apis().release(),
                         new PermissionChecker(authorizer),
                         admission,
                         services,
@@ -190,31 +161,38 @@ final class ApiServerEngine implements ApiServer {
                 new ClusterBootstrap(
                         resources,
                         pipeline,
-                        config.store(),
+                        config.storage().store(),
                         ranges,
-                        config.advertiseAddress(),
-                        config.advertisePort(),
-                        config.hostLocal(),
-                        config.plugins(),
+                        config.network().advertiseAddress(),
+                        config.network().advertisePort(),
+                        config.network().hostLocal(),
+                        config.features().plugins(),
                         config.clock());
         this.aggregation =
                 new ApiAggregator(
-                        registry, pipeline, deletion, config.extensions().caller(), config.clock());
+                        registry,
+                        pipeline,
+                        deletion,
+                        config.backends().extensions().caller(),
+                        config.clock());
         this.documents =
                 new NonResourceHandler(
                         () -> disabledKinds.removeFrom(registry.current().kinds()),
                         aggregation::versions,
                         health,
-                        IpAddress.withPort(config.advertiseAddress(), config.advertisePort()));
+                        IpAddress.withPort(
+                                config.network().advertiseAddress(),
+                                config.network().advertisePort()));
         this.crds =
                 CrdController.of(
                         registry,
                         pipeline,
                         deletion,
-                        new CelValidationRuleCompiler(config.apis().release()),
+                        new CelValidationRuleCompiler(config.features().apis().release()),
                         new CrdConverterFactory(
-                                new WebhookEndpointResolver(resources, config.webhooks()),
-                                config.webhooks(),
+                                new WebhookEndpointResolver(
+                                        resources, config.backends().webhooks()),
+                                config.backends().webhooks(),
                                 config.random()),
                         config.clock());
     }
@@ -241,7 +219,7 @@ final class ApiServerEngine implements ApiServer {
     }
 
     static ApiServer start(ApiServerConfig config) {
-        config.store().currentRevision();
+        config.storage().store().currentRevision();
         var engine = new ApiServerEngine(config);
         try {
             engine.initialize();
@@ -252,25 +230,31 @@ final class ApiServerEngine implements ApiServer {
         }
     }
 
+    private boolean isCrdTerminating(String name) {
+        return crds.isTerminating(name);
+    }
+
     private void initialize() {
         resources.warmUp();
         StartupSteps.run(
-                () -> bootstrap.run(config.extensions().authentication()),
+                () -> bootstrap.run(config.backends().extensions().authentication()),
                 services::repair,
                 crds::start,
                 aggregation::start);
-        restorer = bootstrap.restore(config.extensions().authentication(), services::repair);
+        restorer =
+                bootstrap.restore(
+                        config.backends().extensions().authentication(), services::repair);
         serving = true;
     }
 
     private static ServiceAllocator services(
             ApiServerConfig config, ServedResources resources, List<ServiceIpRange> ranges) {
-        var ports = config.nodePorts();
+
         return new ServiceAllocator(
-                config.store(),
+                config.storage().store(),
                 resources,
                 ranges,
-                new NodePortRange(ports.first(), ports.last()),
+                NodePortRange.DEFAULT,
                 config.clock(),
                 config.random());
     }
@@ -283,7 +267,9 @@ final class ApiServerEngine implements ApiServer {
             WritePipeline pipeline, ObjectDeleter deletion, AdmissionChain admission) {
         var encoder = new ResponseEncoder(config.clock());
         var authenticators = new ArrayList<>(List.of(ownTokens));
-        config.tokenAuthenticators().forEach(each -> authenticators.add(withServerAudience(each)));
+        config.security()
+                .tokenAuthenticators()
+                .forEach(each -> authenticators.add(withServerAudience(each)));
         return new ResourceRequestDispatcher(
                 registry,
                 new GetHandler(encoder),
@@ -301,68 +287,9 @@ final class ApiServerEngine implements ApiServer {
                         TokenAuthenticators.union(authenticators),
                         resources.kinds().release(),
                         config.clock()),
-                new MetricsApi(resources, config.usage(), config.clock()),
-                new ComponentStatusHandler(health::storeFailure, config.components(), encoder));
-    }
-
-    /**
-     * Builds the admission chain, with the built-in plugins in upstream's order ({@code
-     * AllOrderedPlugins}).
-     */
-    private AdmissionChain admission() {
-        var hooks =
-                new AdmissionWebhookInvoker(
-                        new WebhookEndpointResolver(resources, config.webhooks()),
-                        config.webhooks(),
-                        config.random(),
-                        () -> serving);
-        return new AdmissionChain(
-                config.admission(),
-                List.of(
-                        new NamespaceLifecycle(resources, config.clock()),
-                        new LimitRanger(resources),
-                        new ServiceAccountAdmission(resources, config.random()),
-                        new NodeRestriction(resources),
-                        new TaintNodesByCondition(),
-                        new PodSecurityAdmission(resources, config.admission().podSecurity()),
-                        new PriorityAdmission(resources),
-                        new DefaultTolerationSeconds(),
-                        new DefaultStorageClass(resources),
-                        new StorageObjectInUseProtection(),
-                        new OwnerReferencesPermissionEnforcement(registry, authorizer),
-                        new PersistentVolumeClaimResize(resources),
-                        new PodResizeValidator(resources),
-                        new RuntimeClassAdmission(registry),
-                        new CertificateApproval(authorizer),
-                        new CertificateSigning(authorizer),
-                        new ClusterTrustBundleAttest(authorizer),
-                        new CertificateSubjectRestriction(),
-                        new DefaultIngressClass(resources)),
-                builtIn ->
-                        GuardedAdmission.of(
-                                config.plugins(),
-                                builtIn,
-                                request ->
-                                        new AdmissionMatchContext(
-                                                request, registry.current(), authorizer),
-                                () -> serving),
-                List.of(
-                        new MutatingPolicyAdmission(registry, authorizer, () -> serving),
-                        new MutatingAdmissionWebhook(registry, authorizer, hooks),
-                        new ValidatingPolicyAdmission(registry, authorizer, () -> serving),
-                        new ValidatingAdmissionWebhook(registry, authorizer, hooks),
-                        new ResourceQuotaAdmission(resources, config.clock())),
-                List.of(
-                        new CsrRequesterAdmission(),
-                        new AddressClaimAdmission(registry, config.clock()),
-                        new CsrConditionTimeDefaulter(config.clock()),
-                        new PodCertificateVerifier(authorizer, config.clock()),
-                        new DeviceTaintTimeDefaulter(config.clock()),
-                        new RbacEscalationAdmission(roles),
-                        new DeviceRequestAdmission(resources),
-                        new IgnoredFieldWarner(resources),
-                        new MandatoryFlowControlAdmission(),
-                        new TerminatingCrdAdmission(name -> crds.isTerminating(name))));
+                new MetricsApi(resources, config.backends().usage(), config.clock()),
+                new ComponentStatusHandler(
+                        health::storeFailure, config.backends().components(), encoder));
     }
 
     private SubresourceDispatcher subresources(

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authorization.AddedAuthorizers;
+import dev.kaptan.api.engine.authorization.AuthorizerFactory;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
@@ -245,7 +246,8 @@ class AddedPluginsTest {
         Authorizer added = (user, request) -> new Authorizer.Decision.Denied("");
 
         var decision =
-                AddedAuthorizers.around(List.of(rbac), Plugins.of(added))
+                AuthorizerFactory.NODE_RBAC
+                        .create(rbac, rbac, AddedAuthorizers.of(Plugins.of(added)))
                         .authorize(
                                 User.anonymous(),
                                 RequestInfoFactory.parse("GET", path, QueryParameters.NONE));

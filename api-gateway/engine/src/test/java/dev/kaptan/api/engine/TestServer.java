@@ -2,11 +2,9 @@ package dev.kaptan.api.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
-import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
@@ -179,28 +177,20 @@ final class TestServer implements AutoCloseable {
         this.server =
                 ApiServer.start(
                         new ApiServerConfig(
-                                store,
-                                values,
+                                new ApiServerConfig.Storage(store, values),
+                                new ApiServerConfig.Network(
+                                        "10.96.0.0/16", "127.0.0.1", 6443, false),
+                                ApiServerConfig.Security.of(
+                                        new ServiceAccountKeys(
+                                                keys.getPrivate(),
+                                                keys.getPublic(),
+                                                "https://kubernetes.default.svc.cluster.local")),
+                                new ApiServerConfig.Backends(
+                                        webhooks, usage, TestServer::components, extensions),
+                                new ApiServerConfig.Features(
+                                        ServedApis.all(release), admission, plugins),
                                 clock,
-                                new SynchronizedRandom(42),
-                                "10.96.0.0/16",
-                                PortRange.NODE_PORTS,
-                                "127.0.0.1",
-                                6443,
-                                false,
-                                new ServiceAccountKeys(
-                                        keys.getPrivate(),
-                                        keys.getPublic(),
-                                        "https://kubernetes.default.svc.cluster.local"),
-                                List.of(),
-                                AuthorizerChainFactory.NODE_RBAC,
-                                admission,
-                                webhooks,
-                                usage,
-                                TestServer::components,
-                                extensions,
-                                ServedApis.all(release),
-                                plugins));
+                                new SynchronizedRandom(42)));
         awaitReadiness();
     }
 

@@ -26,24 +26,30 @@ public final class AddedAuthorizers {
 
     private AddedAuthorizers() {}
 
+    /** Returns the authorizers among the plugins. One that fails denies the request. */
+    public static List<Authorizer> of(Plugins plugins) {
+        return plugins.ofType(Authorizer.class, BUILT_IN_NAMES).stream()
+                .map(AddedAuthorizers::guarded)
+                .toList();
+    }
+
     /**
-     * Returns the union in which the added authorizers come first, so that they can deny. For the
-     * cluster's components and for health probes they come last, so that a broken one does not stop
-     * the cluster.
+     * Returns whether the added authorizers follow the configured ones. They do for the cluster's
+     * components and for health probes, so that a broken one does not stop the cluster. Otherwise
+     * they come first, so that they can deny.
      */
-    public static Authorizer around(List<Authorizer> configured, Plugins plugins) {
-        var added =
-                plugins.ofType(Authorizer.class, BUILT_IN_NAMES).stream()
-                        .map(AddedAuthorizers::guarded)
-                        .toList();
+    public static boolean comeLast(User user, RequestInfo request) {
+        return isComponent(user) || isProbe(request);
+    }
+
+    static Authorizer around(List<Authorizer> configured, List<Authorizer> added) {
         var addedLast = union(configured, added);
         if (added.isEmpty()) {
             return addedLast;
         }
         var addedFirst = union(added, configured);
         return (user, request) ->
-                (isComponent(user) || isProbe(request) ? addedLast : addedFirst)
-                        .authorize(user, request);
+                (comeLast(user, request) ? addedLast : addedFirst).authorize(user, request);
     }
 
     private static Authorizer union(List<Authorizer> first, List<Authorizer> second) {

@@ -12,11 +12,11 @@ import java.util.List;
  * system:masters} is always allowed before any authorizer is called, so that an unavailable webhook
  * cannot lock out administrators.
  */
-public final class UnionAuthorizer implements Authorizer {
+final class UnionAuthorizer implements Authorizer {
 
     private final List<Authorizer> authorizers;
 
-    public UnionAuthorizer(List<Authorizer> authorizers) {
+    UnionAuthorizer(List<Authorizer> authorizers) {
         this.authorizers = List.copyOf(authorizers);
     }
 

@@ -165,7 +165,8 @@ public final class HandlerChain implements AutoCloseable {
             exchange.setAudit(ports.auditor().begin(exchange, exchange.user()));
             var impersonation = ImpersonationRequest.of(exchange);
             if (impersonation != null) {
-                var permissions = new PermissionChecker(engine.get().authorizer());
+                var permissions =
+                        new PermissionChecker(reportingDenials(engine.get().authorizer()));
                 for (var needed : impersonation.requiredPermissions()) {
                     permissions.require(exchange.user(), needed);
                 }
@@ -221,7 +222,7 @@ public final class HandlerChain implements AutoCloseable {
     /** Authorization, and then the engine, {@code /metrics} or an endpoint of the application. */
     private ApiResponse authorizeAndServe(ApiRequest request, Exchange exchange) {
         var server = engine.get();
-        new PermissionChecker(withAuditAnnotations(server.authorizer()))
+        new PermissionChecker(withAuditAnnotations(reportingDenials(server.authorizer())))
                 .require(request.user(), request.info());
         var path = request.info().path();
         if (path.equals("/metrics")) {
@@ -231,6 +232,16 @@ public final class HandlerChain implements AutoCloseable {
         return endpoint == null
                 ? heap.serve(request.info(), () -> server.serve(request))
                 : endpoint.apply(exchange);
+    }
+
+    private Authorizer reportingDenials(Authorizer authorizer) {
+        return (user, request) -> {
+            var decision = authorizer.authorize(user, request);
+            if (!(decision instanceof Authorizer.Decision.Allowed)) {
+                ports.listener().denied(user, request, decision.reason());
+            }
+            return decision;
+        };
     }
 
     private static Authorizer withAuditAnnotations(Authorizer authorizer) {

@@ -2,9 +2,7 @@ package dev.kaptan.api.engine.server;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
-import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
-import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
@@ -12,6 +10,7 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.server.authentication.AccessListeners;
 import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
 import dev.kaptan.api.engine.server.authentication.CredentialAuthenticator;
 import dev.kaptan.api.engine.server.metrics.DeferredMeters;
@@ -29,7 +28,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -52,6 +50,7 @@ public final class InMemoryApiServer implements AutoCloseable {
 
     private final ApiServer engine;
     private final HandlerChain chain;
+    private final AccessListeners listeners;
     private final CredentialAuthenticator tokens;
     private final boolean rbac;
 
@@ -71,7 +70,10 @@ public final class InMemoryApiServer implements AutoCloseable {
                         : CompletableFuture.completedFuture(given);
         BuiltInKinds.kinds(settings.apis().release());
         engine = ApiServer.start(config(settings, store, webhooks, keys.join()));
-        tokens = new CredentialAuthenticator(CertificateAuthenticator.NONE, engine.tokens());
+        listeners = new AccessListeners(settings.plugins());
+        tokens =
+                new CredentialAuthenticator(
+                        CertificateAuthenticator.NONE, engine.tokens(), listeners);
         chain =
                 new HandlerChain(
                         () -> engine,
@@ -81,6 +83,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                                 RequestFilter.NONE,
                                 settings.auditor(),
                                 this::promote,
+                                listeners,
                                 RequestFilter.NONE,
                                 Map.of()));
         awaitReadiness();
@@ -92,25 +95,19 @@ public final class InMemoryApiServer implements AutoCloseable {
             WebhookCaller webhooks,
             ServiceAccountKeys keys) {
         return new ApiServerConfig(
-                store,
-                ValueTransformer.PLAIN,
+                new ApiServerConfig.Storage(store, ValueTransformer.PLAIN),
+                new ApiServerConfig.Network(
+                        settings.serviceCidr(), "127.0.0.1", settings.port(), false),
+                ApiServerConfig.Security.of(keys),
+                new ApiServerConfig.Backends(
+                        webhooks,
+                        KubeletStatsReader.NONE,
+                        ComponentHealthReader.NONE,
+                        settings.extensions()),
+                new ApiServerConfig.Features(
+                        settings.apis(), settings.admission(), settings.plugins()),
                 settings.clock(),
-                new SecureRandom(),
-                settings.serviceCidr(),
-                PortRange.NODE_PORTS,
-                "127.0.0.1",
-                settings.port(),
-                false,
-                keys,
-                List.of(),
-                AuthorizerChainFactory.NODE_RBAC,
-                settings.admission(),
-                webhooks,
-                KubeletStatsReader.NONE,
-                ComponentHealthReader.NONE,
-                settings.extensions(),
-                settings.apis(),
-                settings.plugins());
+                new SecureRandom());
     }
 
     private static ServiceAccountKeys generateKeys() {
@@ -150,7 +147,7 @@ public final class InMemoryApiServer implements AutoCloseable {
     public HandlerChain.Entry authenticating(
             CertificateAuthenticator certificates, boolean anonymous) {
         return chain.entry(
-                new CredentialAuthenticator(certificates, engine.tokens())
+                new CredentialAuthenticator(certificates, engine.tokens(), listeners)
                         .orAnonymous(path -> anonymous));
     }
 

@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.AccessListener;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,20 +30,26 @@ public final class CredentialAuthenticator {
 
     private final CertificateAuthenticator certificates;
     private final TokenAuthenticator tokens;
+    private final AccessListener listener;
     private final AuthenticationFailureThrottle failures;
 
     public CredentialAuthenticator(
-            CertificateAuthenticator certificates, TokenAuthenticator tokens) {
+            CertificateAuthenticator certificates,
+            TokenAuthenticator tokens,
+            AccessListener listener) {
         this(
                 certificates,
                 tokens,
+                listener,
                 new AuthenticationFailureThrottle(System::nanoTime, Thread::sleep));
     }
 
     CredentialAuthenticator(
             CertificateAuthenticator certificates,
             TokenAuthenticator tokens,
+            AccessListener listener,
             AuthenticationFailureThrottle failures) {
+        this.listener = listener;
         this.certificates = certificates;
         this.tokens = tokens;
         this.failures = failures;
@@ -76,8 +83,11 @@ public final class CredentialAuthenticator {
         if (user == null) {
             user = verify(bearerToken(exchange), rejected);
         }
-        if (user == null && !rejected.isEmpty()) {
+        if (user != null) {
+            listener.authenticated(user.user());
+        } else if (!rejected.isEmpty()) {
             log.debug("Rejected credentials: {}", rejected);
+            listener.rejected(String.join("; ", rejected));
             failures.await(exchange.remoteAddress());
             throw ApiException.unauthorized();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.server.exchange.FakeExchange;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
 
@@ -70,6 +71,7 @@ class AuthenticationFailureThrottleTest {
                 new CredentialAuthenticator(
                                 CertificateAuthenticator.NONE,
                                 (token, audiences) -> token.equals("good") ? ANN : null,
+                                new AccessListeners(Plugins.NONE),
                                 failures)
                         .orAnonymous(path -> true);
         for (int i = 0; i < 30; i++) {

@@ -1,4 +1,4 @@
-package dev.kaptan.api.engine.authorization;
+package dev.kaptan.gateway.authorization;
 
 import dev.kaptan.plugin.authorization.Authorizer;
 
