@@ -21,7 +21,8 @@ public final class Main {
         }
         JvmDnsCacheSettings.shortenTtl();
         CarrierStarvationGuard.start();
-        System.exit(KaptanCommand.parserFor(arguments).execute(args));
+        var command = KaptanCommand.withoutAlias(arguments);
+        System.exit(KaptanCommand.parserFor(command).execute(command.toArray(String[]::new)));
     }
 
     /**

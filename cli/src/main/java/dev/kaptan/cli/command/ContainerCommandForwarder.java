@@ -39,7 +39,6 @@ record ContainerCommandForwarder(ParseResult parsed) {
                     "down",
                     "engine",
                     "image",
-                    "load",
                     "logs",
                     "pause",
                     "restore",
@@ -69,6 +68,7 @@ record ContainerCommandForwarder(ParseResult parsed) {
         var command = parsed.subcommand().commandSpec().name();
         if ((!FORWARDED.contains(command) && !UNSUPPORTED.containsKey(command))
                 || levels().anyMatch(ParseResult::isUsageHelpRequested)
+                || levels().anyMatch(level -> level.commandSpec().name().equals(ImageCommand.BUILD))
                 || OTHER_STORE.stream().anyMatch(option -> value(option) != null)) {
             return OptionalInt.empty();
         }

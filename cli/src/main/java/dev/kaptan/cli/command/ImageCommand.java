@@ -3,29 +3,94 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.runtime.embedded.ImageArchiveImporter;
+import dev.kaptan.standalone.container.NodeImageBuilder;
 import dev.kaptan.standalone.engine.ClusterImages;
+import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 
-/** Lists and removes the images of a cluster's container engine. */
+/** Manages the images of a cluster's container engine, and builds the node image. */
 @Command(
         name = "image",
-        description = "List and remove the images that the cluster's Pods can use.",
+        description = "Load, list and remove the images that the cluster's Pods can use.",
         footer = {"  kaptan image list", "  kaptan image prune"})
 final class ImageCommand {
 
+    /** The subcommand that works on this host, even if the cluster has a container. */
+    static final String BUILD = "build";
+
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
+
+    @Command(
+            name = "load",
+            description = {
+                "Import an image archive into the embedded engine.",
+                "A cluster on Docker uses the images of that engine directly."
+            },
+            footer = "  docker save -o app.tar app:1 && kaptan image load app.tar")
+    void load(
+            @Parameters(
+                            paramLabel = "FILE",
+                            description =
+                                    "Docker or OCI archive, plain or compressed with gzip, zstd, xz"
+                                            + " or bzip2")
+                    Path archive)
+            throws IOException, InterruptedException {
+        var cluster = selector.cluster();
+        if (runningEngine(cluster) instanceof NodeEngine.Docker) {
+            throw new IllegalArgumentException(
+                    "the Pods of this cluster use the images of your Docker engine: add images with"
+                            + " docker load");
+        }
+        if (!Files.isReadable(archive)) {
+            throw new IllegalArgumentException(
+                    "cannot read " + archive + ": create an archive with docker save");
+        }
+        try (var content = new FileInputStream(archive.toFile())) {
+            new ImageArchiveImporter(cluster.layout().engine())
+                    .load(content)
+                    .forEach(name -> System.out.println("Loaded " + name));
+        } catch (IOException e) {
+            throw new IOException("cannot load " + archive + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Command(
+            name = BUILD,
+            description = {
+                "Build the image that runs a cluster in one container.",
+                "kaptan up does this when it needs the image. Run it for Testcontainers or docker"
+                        + " run."
+            },
+            footer = "  kaptan image build")
+    void build() throws IOException {
+        var address =
+                Objects.requireNonNullElse(
+                        DockerEndpointFinder.current().find(), DockerSettings.DEFAULT_HOST);
+        try (var engine = new OuterEngine(address)) {
+            new NodeImageBuilder(engine, Installation.current(), System.out::println).build();
+        }
+        System.out.println("The image " + NodeImageBuilder.name() + " is up to date.");
+    }
 
     @Command(
             name = "list",

@@ -9,8 +9,10 @@ import dev.kaptan.standalone.startup.InterruptNotice;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -18,9 +20,12 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The root command. It lists the subcommands and configures their argument parsing and error
@@ -33,47 +38,65 @@ import java.util.Set;
         footer = {"  kaptan up", "  kaptan kubectl get nodes", "  kaptan up --help"})
 public final class KaptanCommand implements Runnable {
 
-    /** All commands, in the order in which the help lists them. */
-    private static final List<Class<?>> COMMANDS =
+    /** The commands of one task, in the order in which the help lists them. */
+    private record Group(String heading, List<Class<?>> commands) {
+        Group(String heading, Class<?>... commands) {
+            this(heading, List.of(commands));
+        }
+    }
+
+    private static final List<Group> GROUPS =
             List.of(
-                    UpCommand.class,
-                    DownCommand.class,
-                    RestartCommand.class,
-                    StatusCommand.class,
-                    ListCommand.class,
-                    ResetCommand.class,
-                    KubectlCommand.class,
-                    KubeconfigCommand.class,
-                    EnvCommand.class,
-                    UiCommand.class,
-                    LoginCommand.class,
-                    LogsCommand.class,
-                    DoctorCommand.class,
-                    PauseCommand.class,
-                    ResumeCommand.class,
-                    LoadImageCommand.class,
-                    ImageCommand.class,
-                    BuildImageCommand.class,
-                    SnapshotCommand.class,
-                    BackupCommand.class,
-                    RestoreCommand.class,
-                    MigrateStateCommand.class,
-                    StartStoreCommand.class,
-                    InitCommand.class,
-                    TokenCommand.class,
-                    JoinCommand.class,
-                    EngineCommand.class,
-                    AutostartCommand.class,
-                    WhyCommand.class,
-                    AuditCommand.class,
-                    CheckCommand.class,
-                    SecretsCommand.class,
-                    CertificatesCommand.class,
-                    EnvtestCommand.class,
-                    ExploreCommand.class,
-                    CompletionCommand.class,
-                    VersionCommand.class,
-                    HelpCommand.class,
+                    new Group(
+                            "Run a cluster",
+                            UpCommand.class,
+                            DownCommand.class,
+                            RestartCommand.class,
+                            PauseCommand.class,
+                            ResumeCommand.class,
+                            ListCommand.class,
+                            ResetCommand.class,
+                            AutostartCommand.class),
+                    new Group(
+                            "Use it",
+                            KubectlCommand.class,
+                            KubeconfigCommand.class,
+                            EnvCommand.class,
+                            UiCommand.class,
+                            LoginCommand.class,
+                            ImageCommand.class),
+                    new Group(
+                            "Troubleshoot",
+                            StatusCommand.class,
+                            LogsCommand.class,
+                            DoctorCommand.class,
+                            WhyCommand.class,
+                            AuditCommand.class,
+                            CheckCommand.class,
+                            EngineCommand.class),
+                    new Group(
+                            "Save and restore",
+                            SnapshotCommand.class,
+                            BackupCommand.class,
+                            RestoreCommand.class,
+                            MigrateStateCommand.class,
+                            StartStoreCommand.class),
+                    new Group(
+                            "Add hosts and rotate keys",
+                            InitCommand.class,
+                            TokenCommand.class,
+                            JoinCommand.class,
+                            SecretsCommand.class,
+                            CertificatesCommand.class),
+                    new Group("Test an operator", ExploreCommand.class, EnvtestCommand.class),
+                    new Group(
+                            "Other commands",
+                            CompletionCommand.class,
+                            VersionCommand.class,
+                            HelpCommand.class));
+
+    private static final List<Class<?>> HIDDEN =
+            List.of(
                     CompleteNamesCommand.class,
                     RunClusterCommand.class,
                     RunStoreCommand.class,
@@ -82,6 +105,14 @@ public final class KaptanCommand implements Runnable {
                     AwaitCommand.class,
                     ServiceAddressCommand.class,
                     PkiCommand.class);
+
+    /** The earlier names of commands, which the help does not list. */
+    private static final Map<String, List<String>> ALIASES =
+            Map.of(
+                    "load",
+                    List.of("image", "load"),
+                    "build-image",
+                    List.of("image", ImageCommand.BUILD));
 
     private static final Set<String> NEED_ALL_COMMANDS = Set.of("help", "completion");
     private static final int HELP_WIDTH = 100;
@@ -95,7 +126,9 @@ public final class KaptanCommand implements Runnable {
 
     /** Adds the hidden commands that only a JVM can run, which keeps them out of the executable. */
     private static List<Class<?>> commands() {
-        var commands = new ArrayList<>(COMMANDS);
+        var commands = new ArrayList<Class<?>>();
+        GROUPS.forEach(group -> commands.addAll(group.commands()));
+        commands.addAll(HIDDEN);
         if (!NativeImage.ACTIVE) {
             commands.addAll(
                     List.of(
@@ -106,15 +139,37 @@ public final class KaptanCommand implements Runnable {
         return commands;
     }
 
+    /** Replaces an earlier name of a command with the current one. */
+    public static List<String> withoutAlias(List<String> arguments) {
+        var current = arguments.isEmpty() ? null : ALIASES.get(arguments.getFirst());
+        return current == null
+                ? arguments
+                : Stream.concat(current.stream(), arguments.stream().skip(1)).toList();
+    }
+
     /** Returns a parser with only the invoked command, which starts faster. */
     public static CommandLine parserFor(List<String> arguments) {
         var name = arguments.isEmpty() ? "" : arguments.getFirst();
-        var invoked =
-                commands().stream()
-                        .filter(type -> type.getAnnotation(Command.class).name().equals(name))
-                        .toList();
+        var invoked = commands().stream().filter(type -> nameOf(type).equals(name)).toList();
         return parserOf(
                 invoked.isEmpty() || NEED_ALL_COMMANDS.contains(name) ? commands() : invoked);
+    }
+
+    private static String nameOf(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
+    }
+
+    private static String listByTask(Help help) {
+        var text = new StringBuilder();
+        for (var group : GROUPS) {
+            var commands = new LinkedHashMap<String, Help>();
+            group.commands()
+                    .forEach(type ->
+                            commands.put(nameOf(type), help.subcommands().get(nameOf(type))));
+            text.append(help.createHeading("%n" + group.heading() + ":%n"))
+                    .append(help.commandList(commands));
+        }
+        return text.toString();
     }
 
     private static CommandLine parserOf(List<Class<?>> commands) {
@@ -122,6 +177,9 @@ public final class KaptanCommand implements Runnable {
         // Wrap each command in a CommandLine; otherwise picocli ignores its modelTransformer.
         commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
         complete(root);
+        root.getCommandSpec().usageMessage().commandListHeading("");
+        root.getHelpSectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, KaptanCommand::listByTask);
         return root.setCaseInsensitiveEnumValuesAllowed(true)
                 .setOverwrittenOptionsAllowed(true)
                 .setExpandAtFiles(false)

@@ -152,6 +152,39 @@ class KaptanCommandTest {
         assertThat(REFERENCE).hasContent(page);
     }
 
+    @Test
+    void theHelpListsEveryCommandOnceUnderItsTask() {
+        assertThat(run("help")).isZero();
+
+        assertThat(out.toString())
+                .containsSubsequence("Run a cluster:", "  up ", "Save and restore:", "  backup ");
+        assertThat(
+                        Pattern.compile("(?m)^  ([a-z-]+)  ")
+                                .matcher(out.toString())
+                                .results()
+                                .map(row -> row.group(1)))
+                .containsExactlyElementsOf(
+                        visible(KaptanCommand.parser())
+                                .filter(command -> command.parent().parent() == null)
+                                .map(CommandSpec::name)
+                                .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "load app.tar --name a, kaptan image load",
+        "build-image --port 1, kaptan image build",
+        "snapshot load a, kaptan snapshot"
+    })
+    void anEarlierNameStillWorks(String line, String command) {
+        var words = KaptanCommand.withoutAlias(List.of(line.split(" ")));
+
+        var parsed = KaptanCommand.parserFor(words).parseArgs(words.toArray(String[]::new));
+
+        assertThat(parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName())
+                .isEqualTo(command);
+    }
+
     private static String section(CommandSpec command) {
         var usage = command.usageMessage();
         var rows = arguments(command).map(KaptanCommandTest::row).collect(Collectors.joining());

@@ -41,7 +41,7 @@ import java.util.Set;
  */
 public class KaptanContainer extends GenericContainer<KaptanContainer> {
 
-    /** The node image of this release, which {@code kaptan build-image} builds. */
+    /** The node image of this release, which {@code kaptan image build} builds. */
     public static final DockerImageName DEFAULT_IMAGE =
             DockerImageName.parse(
                     ResourceBundle.getBundle("dev.kaptan.testcontainers.image").getString("name"));
@@ -194,7 +194,7 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
                 throw new ContainerLaunchException(
                         "the image "
                                 + image
-                                + " is not published: run kaptan build-image, or name your own"
+                                + " is not published: run kaptan image build, or name your own"
                                 + " image",
                         e);
             }

@@ -154,7 +154,7 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("addresses");
     }
 
-    /** A symlink to containerd's client, for users and for {@code kaptan load}. */
+    /** A symlink to containerd's client, for users and for {@code kaptan image load}. */
     Path ctr() {
         return directory.resolve("ctr");
     }
