@@ -5,12 +5,12 @@ import static dev.kaptan.agent.testing.TestPods.bound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.device.TestResourceClaims;
-import dev.kaptan.agent.deviceplugin.SampleDevicePlugin;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.csi.driver.FakeRegistrationService;
 import dev.kaptan.csi.driver.UnixSocketServers;
+import dev.kaptan.deviceplugin.driver.SampleDevicePlugin;
 import dev.kaptan.dra.driver.FakeDraDriver;
 import dev.kaptan.dra.driver.FakeDraService;
 import dev.kaptan.runtime.EnvironmentVariable;

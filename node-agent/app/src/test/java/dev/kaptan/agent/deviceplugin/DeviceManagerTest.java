@@ -25,6 +25,7 @@ import dev.kaptan.deviceplugin.api.PodResourcesApi.GetRequest;
 import dev.kaptan.deviceplugin.api.PodResourcesListerGrpc;
 import dev.kaptan.deviceplugin.api.PodResourcesListerGrpc.PodResourcesListerBlockingStub;
 import dev.kaptan.deviceplugin.api.RegistrationGrpc;
+import dev.kaptan.deviceplugin.driver.SampleDevicePlugin;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Device;
 import dev.kaptan.runtime.EnvironmentVariable;

@@ -1,4 +1,4 @@
-package dev.kaptan.agent.deviceplugin;
+package dev.kaptan.deviceplugin.driver;
 
 import dev.kaptan.deviceplugin.api.DevicePluginGrpc.DevicePluginImplBase;
 import dev.kaptan.deviceplugin.api.DevicePlugins.AllocateResponse;
@@ -19,13 +19,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A plugin with the devices a, b and c, which prefers the last ones. */
 public final class SampleDevicePlugin extends DevicePluginImplBase {
-    final List<String> calls = new CopyOnWriteArrayList<>();
-    final CompletableFuture<StreamObserver<DeviceList>> stream = new CompletableFuture<>();
-    final CompletableFuture<StreamObserver<AllocateResponse>> hanging = new CompletableFuture<>();
-    volatile boolean hangs;
-    volatile ContainerEdits edits = ContainerEdits.getDefaultInstance();
+    public final List<String> calls = new CopyOnWriteArrayList<>();
+    public final CompletableFuture<StreamObserver<DeviceList>> stream = new CompletableFuture<>();
+    public final CompletableFuture<StreamObserver<AllocateResponse>> hanging =
+            new CompletableFuture<>();
+    public volatile boolean hangs;
+    public volatile ContainerEdits edits = ContainerEdits.getDefaultInstance();
 
-    static DeviceList devices(String... unhealthy) {
+    public static DeviceList devices(String... unhealthy) {
         var list = DeviceList.newBuilder();
         for (var id : List.of("a", "b", "c")) {
             list.addDevicesBuilder()
