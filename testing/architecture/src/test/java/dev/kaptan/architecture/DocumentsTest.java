@@ -165,7 +165,12 @@ class DocumentsTest {
                                 "CHANGELOG.md",
                                 "CONTRIBUTING.md",
                                 "SECURITY.md",
-                                "findings/README.md")
+                                "findings/README.md",
+                                "api-gateway/README.md",
+                                "state-service/README.md",
+                                "scheduler-service/README.md",
+                                "controller-service/README.md",
+                                "node-agent/README.md")
                         .map(SourceTree.ROOT::resolve);
         try (var files = Files.walk(SourceTree.ROOT.resolve("docs"), 2)) {
             var pages = files.filter(file -> file.toString().endsWith(".md")).sorted();
