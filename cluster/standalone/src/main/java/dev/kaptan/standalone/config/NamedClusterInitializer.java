@@ -9,10 +9,7 @@ import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +22,6 @@ import java.util.Set;
  */
 public record NamedClusterInitializer(Path dataDirectory) {
 
-    private static final String LOCK = ".kaptan-ports.lock";
     private static final int STEP = 100;
     private static final int MAX_OFFSET = 3000;
 
@@ -50,19 +46,12 @@ public record NamedClusterInitializer(Path dataDirectory) {
         }
         var ports = new HashMap<>(flags);
         ports.keySet().retainAll(Set.of(ClusterSetting.PORT, ClusterSetting.STATE_PORT));
-        // Hold the lock until the ports are saved, so that concurrent starts choose different
-        // ports.
-        var lock = dataDirectory.resolveSibling(LOCK);
-        if (!Files.isWritable(lock.resolveSibling(""))) {
-            file.write(withFreePorts(stored).with(ports));
-            return;
-        }
-        try (var channel =
-                        FileChannel.open(
-                                lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                var held = channel.lock()) {
-            file.write(withFreePorts(stored).with(ports));
-        }
+        // Of two clusters that save the same ports at once, at least one then finds the other's.
+        ClusterConfig chosen;
+        do {
+            chosen = withFreePorts(stored);
+            file.write(chosen.with(ports));
+        } while (reservedPorts().contains(chosen.number(ClusterSetting.PORT)));
     }
 
     private ClusterConfig withFreePorts(ClusterConfig config) throws IOException {
@@ -91,11 +80,15 @@ public record NamedClusterInitializer(Path dataDirectory) {
                 "no free ports for another cluster: remove one with kaptan reset", null);
     }
 
+    /** Returns the ports of the clusters beside this one, and of all that have a Service range. */
     private Set<Integer> reservedPorts() throws IOException {
+        var own = dataDirectory.toAbsolutePath().normalize();
+        var others = new HashSet<>(ServiceCidrAllocator.of(own).claims().otherOwners(own).values());
+        DataDirectoryLayout.children(own.resolveSibling(""))
+                .forEach(name -> others.add(own.resolveSibling(name)));
+        others.remove(own);
         var ports = new HashSet<Integer>();
-        for (var name : DataDirectoryLayout.children(dataDirectory.resolveSibling(""))) {
-            ports.addAll(portsOf(dataDirectory.resolveSibling(name)));
-        }
+        others.forEach(other -> ports.addAll(portsOf(other)));
         return ports;
     }
 

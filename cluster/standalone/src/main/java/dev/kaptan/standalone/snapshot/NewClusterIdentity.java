@@ -181,13 +181,14 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
     /** Prepares a clone, which gets ports, ranges and keys like any new cluster. */
     public void create(SnapshotManifest saved, Map<ClusterSetting, String> flags)
             throws IOException {
-        assignPorts(flags);
         var file = new ConfigFile(dataDirectory);
-        var config = file.read().with(portableOptions(saved)).with(flags);
+        var options = portableOptions(saved);
+        options.putAll(flags);
         adoptNodeName(saved);
-        var networks = ClusterNetworkSelector.onThisHost(dataDirectory, config);
-        networks.services(networks.engine(), null);
-        file.write(config);
+        var networks = ClusterNetworkSelector.onThisHost(dataDirectory, file.read().with(options));
+        networks.services(networks.engine(), null); // by this claim, others find the ports
+        assignPorts(flags);
+        file.write(file.read().with(options));
         new ClusterRootKeys(dataDirectory).createMissing(Instant.now(), true);
     }
 

@@ -15,6 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 class NamedClusterInitializerTest {
 
@@ -52,5 +56,30 @@ class NamedClusterInitializerTest {
                 .doesNotContain(2379);
         assertThat(ClusterMetadata.read(checkout.resolve(".kaptan-first")).name())
                 .isEqualTo("first");
+    }
+
+    /** As clones are created by parallel jobs, each in a temporary directory of its own. */
+    @Test
+    void clustersInDifferentParentsGetDifferentPortsAtTheSameTime() throws Exception {
+        var jobs =
+                IntStream.range(0, 4)
+                        .<Callable<Integer>>mapToObj(job -> () -> portInParent("job-" + job))
+                        .toList();
+
+        try (var threads = Executors.newCachedThreadPool()) {
+            assertThat(threads.invokeAll(jobs)).extracting(Future::get).doesNotHaveDuplicates();
+        } finally {
+            for (int job = 0; job < jobs.size(); job++) {
+                ServiceCidrAllocator.of(checkout.resolve("job-" + job).resolve("data")).release();
+            }
+        }
+    }
+
+    private int portInParent(String parent) throws IOException {
+        var directory = checkout.resolve(parent).resolve("data");
+        DataDirectoryMarker.claim(directory);
+        ServiceCidrAllocator.of(directory).choose(null);
+        new NamedClusterInitializer(directory).assignPorts(Map.of());
+        return new ConfigFile(directory).read().number(ClusterSetting.PORT);
     }
 }

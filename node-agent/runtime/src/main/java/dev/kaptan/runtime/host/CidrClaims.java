@@ -11,8 +11,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -44,22 +45,28 @@ public record CidrClaims(Path directory) {
 
     /** Returns the ranges of the other owners that still exist. */
     public List<Ipv4Cidr> ofOthers(Path owner) {
-        var ranges = new ArrayList<Ipv4Cidr>();
+        return List.copyOf(otherOwners(owner).keySet());
+    }
+
+    /** Returns the other owners that still exist, by their ranges. */
+    public Map<Ipv4Cidr, Path> otherOwners(Path owner) {
+        var owners = new LinkedHashMap<Ipv4Cidr, Path>();
         for (var name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
             try {
                 var present = Path.of(Files.readString(directory.resolve(name)));
                 if (!present.equals(owner) && present.isAbsolute() && Files.isDirectory(present)) {
-                    ranges.add(
+                    owners.put(
                             Ipv4Cidr.parse(
                                     name.contains("_")
                                             ? name.replace('_', '/')
-                                            : name + "/" + USUAL_PREFIX));
+                                            : name + "/" + USUAL_PREFIX),
+                            present);
                 }
             } catch (IOException | IllegalArgumentException releasedOrForeign) {
                 // tryClaim decides about a range with this name.
             }
         }
-        return ranges;
+        return owners;
     }
 
     /**
