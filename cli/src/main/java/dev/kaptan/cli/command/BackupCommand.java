@@ -54,6 +54,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        BackupArchive.requireReplaceable(file);
         if (memberDirectory != null) {
             print(backUpMember(memberDirectory), file);
         } else if (isOwnStore()) {

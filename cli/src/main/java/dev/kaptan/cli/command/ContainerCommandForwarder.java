@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.snapshot.BackupArchive;
 
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,8 @@ record ContainerCommandForwarder(ParseResult parsed) {
                         ? parsed.subcommand().matchedPositional(0)
                         : export == null ? null : parsed.subcommand().matchedPositional(1);
         if (output != null) {
+            var file = Path.of(output.originalStringValues().getLast());
+            BackupArchive.requireReplaceable(file);
             var staged = stage(container, output, arguments);
             var passphrase = export == null ? null : export.readPassphrase();
             if (passphrase != null) {
@@ -119,7 +122,7 @@ record ContainerCommandForwarder(ParseResult parsed) {
             }
             int code = container.run(arguments);
             if (code == 0) {
-                container.download(staged, Path.of(output.originalStringValues().getLast()));
+                container.download(staged, file);
             }
             return code;
         }

@@ -78,7 +78,7 @@ class PauseIT {
             var args =
                     switch (command) {
                         case "snapshot" -> cluster.launcher("snapshot", "save", "x");
-                        case "backup" -> cluster.launcher("backup", "/dev/null");
+                        case "backup" -> cluster.launcher("backup", cluster.store() + ".backup");
                         case "secrets" -> cluster.launcher("secrets", "keys");
                         default -> cluster.launcher(command);
                     };

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.cli.command.BackupCommand;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
 import dev.kaptan.helpers.net.Ipv4Cidr;
@@ -259,6 +260,37 @@ class RestoredIdentityTest {
             assertThat(copy.resolve("nodes/alpha")).isEmptyDirectory();
         } finally {
             shell(directory, "rm -rf original/nodes copy/nodes");
+        }
+    }
+
+    @Test
+    void aBackupOrAnExportReplacesOnlyAnEarlierOne() throws Exception {
+        var keys = original.resolve("pki/encryption.yaml");
+        var before = Files.readString(keys);
+        var member = "--member-dir=" + original.resolve("state");
+
+        assertThat(
+                        run(
+                                original,
+                                new SnapshotCommand(),
+                                "export",
+                                keys.toString(),
+                                "--no-passphrase"))
+                .isNotZero();
+        assertThat(run(original, new BackupCommand(), keys.toString(), member)).isNotZero();
+
+        assertThat(keys).hasContent(before);
+        Files.createFile(file); // as mktemp leaves it
+        for (int round = 0; round < 2; round++) {
+            assertThat(run(original, new BackupCommand(), file.toString(), member)).isZero();
+            assertThat(
+                            run(
+                                    original,
+                                    new SnapshotCommand(),
+                                    "export",
+                                    file.toString(),
+                                    "--no-passphrase"))
+                    .isZero();
         }
     }
 

@@ -9,6 +9,7 @@ import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.volumes.VolumeData;
+import dev.kaptan.state.backup.BackupFile;
 
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
@@ -65,6 +66,26 @@ public final class BackupArchive implements AutoCloseable {
         return new BackupArchive(file.resolveSibling("." + file.getFileName() + ".kaptan-part"));
     }
 
+    /**
+     * Checks the target of a backup or an export, before any Pod is paused for it.
+     *
+     * @throws IOException if writing it would destroy anything but an earlier backup
+     */
+    public static void requireReplaceable(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return;
+        }
+        if (!Files.isRegularFile(file)) {
+            throw new IOException(file + " is not a regular file");
+        }
+        if (Files.size(file) > 0
+                && !SnapshotFile.isArchive(file)
+                && !new BackupFile(file).hasKnownFormat()) {
+            throw new IOException(
+                    file + " exists and is not a backup: choose another name, or delete it");
+        }
+    }
+
     public Path directory() {
         return directory;
     }
@@ -76,9 +97,7 @@ public final class BackupArchive implements AutoCloseable {
 
     /** Replaces the file, and checks it as a restore would. */
     public void pack(Path file) throws IOException, InterruptedException {
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
-            throw new IOException(file + " is not a regular file");
-        }
+
         DurableFiles.stream(
                 file,
                 out -> {

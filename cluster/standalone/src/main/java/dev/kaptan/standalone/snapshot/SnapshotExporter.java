@@ -67,6 +67,7 @@ public record SnapshotExporter(
      */
     public String export(Path file, @Nullable StoreClient store, boolean withVolumes)
             throws IOException, InterruptedException {
+        BackupArchive.requireReplaceable(file);
         var key = passphrase == null ? null : ExportKey.create(passphrase);
         var cipher =
                 key == null || passphrase == null ? StoredValueCipher.NONE : key.unlock(passphrase);

@@ -8,6 +8,8 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,13 @@ public record BackupFile(Path path) {
 
     /** The first bytes of every Kaptan snapshot, regardless of version. */
     private static final String MAGIC = "KAPTANS";
+
+    /**
+     * etcd's snapshot is a bbolt file, which has this number after the header of its first page.
+     */
+    private static final int BOLT_MAGIC = 0xED0CDAED;
+
+    private static final int BOLT_MAGIC_OFFSET = 16;
 
     /**
      * A summary of a backup's contents.
@@ -99,6 +108,21 @@ public record BackupFile(Path path) {
             return SnapshotReader.read(in);
         } catch (IOException e) {
             throw new IOException(path + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns whether the file starts like a backup of this store or of etcd, even if it is
+     * damaged.
+     */
+    public boolean hasKnownFormat() throws IOException {
+        try (var in = open()) {
+            var start =
+                    ByteBuffer.wrap(in.readNBytes(BOLT_MAGIC_OFFSET + Integer.BYTES))
+                            .order(ByteOrder.LITTLE_ENDIAN);
+            return isKaptanFormat()
+                    || (start.capacity() == BOLT_MAGIC_OFFSET + Integer.BYTES
+                            && start.getInt(BOLT_MAGIC_OFFSET) == BOLT_MAGIC);
         }
     }
 
