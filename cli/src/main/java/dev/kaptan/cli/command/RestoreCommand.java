@@ -10,6 +10,7 @@ import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
@@ -107,6 +108,7 @@ public final class RestoreCommand implements Callable<Integer> {
             } else {
                 var cluster = selector.cluster();
                 cluster.requireStopped();
+                DataDirectoryMarker.claimExisting(cluster.directory());
                 var saved = SavedCluster.read(file);
                 passphrase.unlock(saved);
                 restoreCluster(cluster, saved);
