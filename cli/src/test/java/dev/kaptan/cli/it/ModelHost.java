@@ -90,7 +90,10 @@ final class ModelHost {
             return Outcome.SUCCEEDED;
         }
         System.out.println("    " + result.errors().strip());
-        assertThat(result.errors().strip()).startsWith("kaptan: ").hasLineCount(1);
+        // A restart that falls back to the previous options also reports what is wrong with those.
+        assertThat(result.errors().strip().lines())
+                .hasSizeBetween(1, command[0].equals("restart") ? 2 : 1)
+                .allMatch(line -> line.startsWith("kaptan: "));
         return Outcome.REJECTED;
     }
 
