@@ -5,7 +5,6 @@ import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.ClusterConfig;
-import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
@@ -79,9 +78,9 @@ record CloneSource(
         }
     }
 
-    boolean isSimulated() {
-        return ClusterMetadata.SIMULATED.equals(
-                manifest.options().get(ClusterSetting.ENGINE.key()));
+    /** Returns the saved engine if the clone takes it, and otherwise null. */
+    @Nullable String engine() {
+        return NewClusterIdentity.portableOptions(manifest).get(ClusterSetting.ENGINE);
     }
 
     /** Creates the clone's data directory, which then starts like any other. */

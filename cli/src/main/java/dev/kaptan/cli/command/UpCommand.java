@@ -7,7 +7,6 @@ import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.container.OuterEngineSelector;
 import dev.kaptan.standalone.datadir.ClusterConfig;
-import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -83,9 +82,9 @@ final class UpCommand implements Callable<Integer> {
                         : CloneSource.read(from, passphrase, cluster, options.settings());
         var engine = requestedEngine(cluster);
         if (source != null
-                && source.isSimulated()
+                && source.engine() != null
                 && !options.settings().containsKey(ClusterSetting.ENGINE)) {
-            engine = ClusterMetadata.SIMULATED;
+            engine = source.engine();
         }
         var outerEngine = new OuterEngineSelector(cluster).select(engine);
         if (outerEngine != null) {
