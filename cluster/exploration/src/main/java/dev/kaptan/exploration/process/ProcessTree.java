@@ -2,6 +2,7 @@ package dev.kaptan.exploration.process;
 
 import dev.kaptan.service.GuardedProcess;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +63,10 @@ final class ProcessTree {
                 });
     }
 
-    /** Returns whether the processes have used a fair part of a CPU since the previous sample. */
+    /**
+     * Returns whether the processes have used a fair part of a CPU since the previous sample.
+     * Waiting for one counts too, so that a busy host does not make them look idle.
+     */
     synchronized boolean isBusy() {
         long now = System.nanoTime();
         if (now - scannedAt > SCAN_INTERVAL.toNanos()) {
@@ -73,14 +77,28 @@ final class ProcessTree {
         if (now - sampledAt > CPU_SAMPLE_INTERVAL.toNanos()) {
             long used =
                     members.stream()
-                            .flatMap(each -> each.info().totalCpuDuration().stream())
-                            .mapToLong(Duration::toNanos)
+                            .mapToLong(each ->
+                                    each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()
+                                            + runQueueNanos(each))
                             .sum();
             busy = (used - cpuNanos) * BUSY_DIVISOR > now - sampledAt;
             cpuNanos = used;
             sampledAt = now;
         }
         return busy;
+    }
+
+    /**
+     * Returns how long the threads have waited for a CPU, or 0 without Linux's {@code schedstat}.
+     */
+    private static long runQueueNanos(ProcessHandle member) {
+        var threads = new File("/proc/" + member.pid() + "/task").list();
+        long nanos = 0;
+        for (var thread : threads == null ? new String[0] : threads) {
+            var fields = procFile(member, "task/" + thread + "/schedstat").split(" ", -1);
+            nanos += fields.length == 3 ? Long.parseLong(fields[1]) : 0;
+        }
+        return nanos;
     }
 
     /** Sends SIGKILL to all processes, until none is left. */
