@@ -166,6 +166,9 @@ final class CommandSequence {
                         || !stale.name().equals("config.yaml")
                         || !List.of("up", "restart").contains(command[0]))) {
             host.put(current); // the user notices the mistake
+            if (stale.name().equals("config.yaml") && command[0].equals("restart")) {
+                host.recover("restart"); // the rejected one has fallen back to the older file
+            }
         }
         return outcome;
     }
