@@ -197,7 +197,7 @@ class StoreSnapshotRepositoryTest {
         assertThat(sendRequest("save fits")).startsWith("0\n");
         var directory = cluster.options().dataDirectory();
         var saved = ClusterMetadata.read(directory);
-        ClusterMetadata.update(directory, metadata -> metadata.withServiceCidr("10.98.0.0/16"));
+        ClusterMetadata.update(directory, metadata -> metadata.withServiceCidr("10.1.2.0/24"));
         try {
             assertThat(sendRequest("load fits"))
                     .startsWith("1\nkaptan: fits was saved with a different Service CIDR");
