@@ -324,6 +324,8 @@ public record DataDirectoryLayout(Path directory) {
                 children(directory).stream()
                         .filter(name ->
                                 !name.equals(DataDirectoryMarker.MARKER)
+                                        && !DurableFiles.isTemporary(
+                                                name, DataDirectoryMarker.MARKER)
                                         && !name.equals("lost+found"))
                         .toList();
         if (kept.isEmpty()) {

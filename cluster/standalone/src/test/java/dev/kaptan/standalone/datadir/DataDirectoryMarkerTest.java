@@ -96,4 +96,15 @@ class DataDirectoryMarkerTest {
 
         assertThat(DataDirectoryMarker.isMarked(directory)).isTrue();
     }
+
+    @Test
+    void theMarkerOfAKilledCommandIsNotKeptAsAUsersFile() throws IOException {
+        write("data/kaptan-format.1.new", "2");
+        var data = directory.resolve("data");
+        DataDirectoryMarker.claim(data);
+
+        assertThat(new DataDirectoryLayout(data).delete(Files::deleteIfExists)).isEmpty();
+
+        assertThat(data).doesNotExist();
+    }
 }
