@@ -10,6 +10,7 @@ import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterLauncher;
 import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.lifecycle.ClusterState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,11 +50,14 @@ final class InitCommand implements Callable<Integer> {
         var cluster = selector.cluster();
         var name = nodeName(cluster);
         var launcher = new ClusterLauncher(cluster, System.out);
-        if (launcher.stateBeforeStart().isStopped()) {
+        var state = launcher.stateBeforeStart();
+        if (state.isStopped()) {
             var flags = flags(cluster);
             DataDirectoryMarker.claim(cluster.directory());
             ClusterMetadata.update(cluster.directory(), metadata -> metadata.withNodeName(name));
             launcher.start(ClusterProcessRole.CLUSTER, flags);
+        } else if (state.phase() == ClusterState.Phase.STARTING) {
+            launcher.awaitReady(); // an earlier init was interrupted
         } else {
             System.out.printf(
                     "Kaptan is already running and keeps its options: %s changes them.%n",
