@@ -21,7 +21,7 @@ import java.util.List;
 class SyncErrorsTest {
 
     private static final String MAP =
-            "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {size: '%s'}}";
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\ndata: {size: '%s'}";
 
     @Test
     void aBugInASyncReachesOnlyItsObject() throws Exception {
@@ -35,7 +35,7 @@ class SyncErrorsTest {
                         assertThat(event.getMessage()).contains("NumberFormatException");
                     });
 
-            cluster.apply(MAP.formatted("bad", "2"));
+            cluster.client.resource(MAP.formatted("bad", "2")).inNamespace("default").update();
 
             assertThat(awaitEvents(cluster, SkippedObjectReporter.HANDLED)).hasSize(1);
         }
