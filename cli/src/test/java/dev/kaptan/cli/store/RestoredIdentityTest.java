@@ -41,10 +41,13 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -88,7 +91,11 @@ class RestoredIdentityTest {
                             "services/specs/default/any",
                             "{'spec':{'ports':[{'nodePort':30001}]}}",
                             "services/specs/default/chosen",
-                            "{'metadata':{'managedFields':[{'f:nodePort':{}}]},'spec':{'ports':[{'nodePort':30002}]}}",
+                            """
+                            {'metadata':{'managedFields':[{'k:{\\'port\\':80,\\'protocol\\':\\'TCP\\'}':{'f:nodePort':{}}}]},
+                             'spec':{'ports':[{'port':80,'protocol':'TCP','nodePort':30002},
+                                              {'port':80,'protocol':'UDP','nodePort':30003}]}}
+                            """,
                             "pods/default/web",
                             "{'metadata':{'uid':'"
                                     + UID
@@ -226,6 +233,8 @@ class RestoredIdentityTest {
                 .isNotIn("30001", "30002");
         assertThat(read("services/specs/default/chosen", "/spec/ports/0/nodePort"))
                 .isEqualTo("30002");
+        assertThat(read("services/specs/default/chosen", "/spec/ports/1/nodePort"))
+                .isNotIn("", "30003");
         assertThat(
                         BackupEncryptionKeys.of(
                                 new MemberDataDirectory(copy.resolve("state")).read().view()))
@@ -291,6 +300,21 @@ class RestoredIdentityTest {
                                     file.toString(),
                                     "--no-passphrase"))
                     .isZero();
+        }
+    }
+
+    @Test
+    void aBackupReplacesOnlyAnEarlierBackup() throws Exception {
+        restoreBackup();
+        BackupArchive.requireReplaceable(file);
+        var ofEtcd =
+                ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN).putInt(16, 0xED0CDAED);
+        BackupArchive.requireReplaceable(Files.write(directory.resolve("etcd.db"), ofEtcd.array()));
+
+        shell(directory, "echo text > state; tar -cf app.tar state");
+        for (var name : List.of("app.tar", "state")) {
+            assertThatThrownBy(() -> BackupArchive.requireReplaceable(directory.resolve(name)))
+                    .hasMessageContaining("exists and is not a backup");
         }
     }
 

@@ -78,11 +78,21 @@ public final class BackupArchive implements AutoCloseable {
         if (!Files.isRegularFile(file)) {
             throw new IOException(file + " is not a regular file");
         }
-        if (Files.size(file) > 0
-                && !SnapshotFile.isArchive(file)
-                && !new BackupFile(file).hasKnownFormat()) {
+        if (Files.size(file) > 0 && !isBackup(file)) {
             throw new IOException(
                     file + " exists and is not a backup: choose another name, or delete it");
+        }
+    }
+
+    private static boolean isBackup(Path file) throws IOException {
+        if (!SnapshotFile.isArchive(file)) {
+            return new BackupFile(file).hasKnownFormat();
+        }
+        try {
+            SnapshotFile.open(file);
+            return true;
+        } catch (IOException anotherArchive) {
+            return false;
         }
     }
 

@@ -94,7 +94,9 @@ public record SnapshotRestorer(Path dataDirectory) {
             throws IOException {
         try (var objects = new StoredObjects(saved.store(), dataDirectory)) {
             if (saved.isExport()) {
-                NodePortReallocator.reallocate(objects, new SplittableRandom());
+                if (origin != null && !origin.isOf(dataDirectory)) {
+                    NodePortReallocator.reallocate(objects, new SplittableRandom());
+                }
                 for (var secret : objects.under("secrets/")) {
                     StoredObjects.put(
                             saved.store(),
