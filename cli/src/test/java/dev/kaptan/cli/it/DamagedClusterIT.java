@@ -49,19 +49,25 @@ class DamagedClusterIT {
             host.run("down");
             LaunchedCluster.delete(host.data.resolve("reserve"));
             fill(filler);
-            assertThat(cluster.launcher("up").all()).contains("is full");
+            assertUpFails(cluster, "is full");
             Files.delete(filler);
 
             Files.delete(host.data.resolve("pki/encryption.yaml"));
-            assertThat(cluster.launcher("up").all()).contains("lacks encryption.yaml");
+            assertUpFails(cluster, "lacks encryption.yaml");
             host.run("certificates", "recreate");
-            assertThat(cluster.launcher("up").errors()).contains("is running, but its Secrets");
+            assertUpFails(cluster, "is running, but its Secrets");
             status = cluster.launcher("status");
             assertThat(status.output()).contains("default/state cannot be decrypted");
             assertThat(status.exitCode()).isOne();
             cluster.get("create", "deployment", "unaffected", "--image=busybox:1.36");
             cluster.get("rollout", "status", "deployment/unaffected", "--timeout=90s");
         }
+    }
+
+    private static void assertUpFails(LaunchedCluster cluster, String message) {
+        var up = cluster.launcher("up");
+        assertThat(up.errors()).contains(message);
+        assertThat(up.exitCode()).isNotZero();
     }
 
     private static void fill(Path file) throws IOException {

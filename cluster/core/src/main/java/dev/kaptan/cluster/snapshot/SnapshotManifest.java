@@ -46,7 +46,9 @@ public record SnapshotManifest(
     public static final String FILE = "snapshot.json";
 
     private static final int FORMAT = 1;
-    private static final int MAX_NODES = 50;
+
+    /** The most nodes that a cluster runs on one host. */
+    public static final int MAX_NODES = 50;
 
     /** Checks the values, which may come from a hostile file. */
     public SnapshotManifest {

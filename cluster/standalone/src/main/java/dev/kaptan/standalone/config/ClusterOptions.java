@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
@@ -59,7 +60,7 @@ public record ClusterOptions(
     public static final int DEFAULT_PORT = 6443;
     public static final int DEFAULT_STATE_PORT = 2379;
 
-    public static final int MAX_NODES = 50;
+    public static final int MAX_NODES = SnapshotManifest.MAX_NODES;
     private static final boolean LINUX = Platform.current().isContainerHost();
 
     public ClusterOptions {

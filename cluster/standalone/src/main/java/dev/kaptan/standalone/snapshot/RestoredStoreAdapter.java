@@ -187,7 +187,7 @@ public record RestoredStoreAdapter(ClusterOptions options) {
         return node.isEmpty() || options.nodeNames().contains(node);
     }
 
-    /** Lets a Pod start anew. Its containers and its IP belong to the original cluster. */
+    /** Lets a Pod start again. Its containers and its IP belong to the original cluster. */
     static void resetStatus(ObjectNode pod) {
         if (Json.text(pod, "status", "phase").matches("Pending|Running")) {
             var status =

@@ -60,7 +60,7 @@ public record PodPauser(DataDirectoryLayout layout) {
         };
     }
 
-    /** Resumes the containers of the lease, whoever holds it. */
+    /** Resumes the containers of the lease, regardless of its holder. */
     public void resume() throws IOException {
         var containers = new TreeSet<String>();
         for (var lease : leases()) {

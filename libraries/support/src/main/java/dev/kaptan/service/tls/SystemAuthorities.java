@@ -65,11 +65,19 @@ public final class SystemAuthorities {
 
     private static List<X509Certificate> read(Path file) {
         try {
-            return PemBlock.parseAll(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
-                    .filter(block -> block.type().equals(PemBlock.CERTIFICATE))
-                    .map(PemBlock::certificate)
-                    .filter(Objects::nonNull)
-                    .toList();
+            var blocks =
+                    PemBlock.parseAll(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+                            .filter(block -> block.type().equals(PemBlock.CERTIFICATE))
+                            .toList();
+            var certificates =
+                    blocks.stream().map(PemBlock::certificate).filter(Objects::nonNull).toList();
+            if (certificates.size() < blocks.size()) {
+                LOG.warn(
+                        "Skipped {} damaged CA certificates in {}",
+                        blocks.size() - certificates.size(),
+                        file);
+            }
+            return certificates;
         } catch (IOException e) {
             LOG.warn("Skipped the CA certificates in {}: {}", file, e.toString());
             return List.of();

@@ -22,7 +22,7 @@ record NftBaseChains(ProxySettings settings) {
      * protocol}, because nft 1.0.6 miscompiles {@code meta l4proto} there.
      *
      * <p>The ports of all clusters on a host match any local address. The chains {@code own_*} run
-     * earlier, so that a node's own address always leads to its own cluster.
+     * earlier, so that on embedded engines a node's address leads to its own cluster.
      *
      * <p>Format arguments: the match that a packet in the prerouting hook must satisfy to reach
      * Services, the mask of a node's Pod CIDR, the loopback address, the bridge address and the

@@ -145,7 +145,7 @@ class PodSourceTrafficTest {
 
     /** A proxy's advertisement comes from an allowed address, and only its target is false. */
     @Test
-    void aPodCannotAnswerArpOrNeighborDiscoveryForAnothersAddress() throws Exception {
+    void aPodCannotClaimAnothersAddressByArpOrNeighborDiscovery() throws Exception {
         var claimed = "10.211.0.50";
         network.pod.sh(
                 family == TestFamily.IPV4
