@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
@@ -33,7 +33,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
      * does not conflict with other clusters.
      */
     private static final ServiceNetwork SERVICES =
-            ServiceNetwork.from(Ipv4Address.parse("198.18.0.0"));
+            ServiceNetwork.from(IpAddress.parseIpv4("198.18.0.0"));
 
     @Option(names = "--store", description = "Run only the store")
     private boolean storeOnly;

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
@@ -150,7 +150,7 @@ public final class RunClusterCommand implements Callable<Integer> {
 
     /** Selects the container engine in a multi-node control plane, which shares one Pod CIDR. */
     private NodeEngine engine(@Nullable String engine, ControlPlaneConfig plane) {
-        var pods = Ipv4Cidr.parseSubnet(plane.podRange());
+        var pods = IpPrefix.parseSubnet(plane.podRange());
         var chosen =
                 EngineSelector.of(
                         dataDirectory,

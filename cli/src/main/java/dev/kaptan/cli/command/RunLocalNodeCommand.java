@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.component.JoinedNodeAgent;
 import dev.kaptan.standalone.config.ClusterOptions;
@@ -54,9 +54,9 @@ public final class RunLocalNodeCommand implements Callable<Integer> {
                 .start(RunLocalNodeCommand::haltWithParent);
         var engine =
                 new NodeEngine.Embedded(
-                        EngineSelector.directory(dataDirectory), Ipv4Cidr.parse(podCidr));
+                        EngineSelector.directory(dataDirectory), IpPrefix.parseIpv4(podCidr));
         var services =
-                new ServiceNetwork(Ipv4Cidr.parse(serviceCidr), ClusterIpFamily.parse(family));
+                new ServiceNetwork(IpPrefix.parseIpv4(serviceCidr), ClusterIpFamily.parse(family));
         var options =
                 new ClusterOptions(
                         dataDirectory,

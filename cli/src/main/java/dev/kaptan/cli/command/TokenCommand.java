@@ -2,7 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.api.ApiClientFactory;
@@ -89,7 +89,7 @@ public final class TokenCommand {
                         "--kubeconfig and --pod-cidr require each other, and exclude"
                                 + " --control-plane");
             }
-            System.out.println(joinChart(chartKubeconfig, Ipv4Cidr.parseSubnet(podCidr), ttl));
+            System.out.println(joinChart(chartKubeconfig, IpPrefix.parseSubnet(podCidr), ttl));
             return 0;
         }
         var cluster = selector.cluster();
@@ -198,7 +198,7 @@ public final class TokenCommand {
     }
 
     /** Returns the command that joins a cluster which has no data directory on this host. */
-    private static String joinChart(Path kubeconfig, Ipv4Cidr pods, Duration ttl)
+    private static String joinChart(Path kubeconfig, IpPrefix pods, Duration ttl)
             throws InterruptedException {
         try (var client = ApiClientFactory.client(kubeconfig)) {
             var server = advertisedEndpoint(client);

@@ -3,7 +3,7 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.testing.ExternalCommand;
 
@@ -68,7 +68,8 @@ class HelmValuesTest {
                                         + services)
                         .orThrow();
 
-        assertThat(new ServiceNetwork(Ipv4Cidr.parse(services)).ranges()).endsWith(loadBalancers);
+        assertThat(new ServiceNetwork(IpPrefix.parseIpv4(services)).ranges())
+                .endsWith(loadBalancers);
         assertThat(rendered).contains("load-balancer-cidr=" + loadBalancers, "cluster-dns=" + dns);
     }
 

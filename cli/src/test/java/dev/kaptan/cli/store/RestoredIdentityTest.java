@@ -10,7 +10,7 @@ import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.command.BackupCommand;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.config.ServiceNetwork;
@@ -57,7 +57,7 @@ class RestoredIdentityTest {
     private static final String UID = "11111111-2222-3333-4444-555555555555";
     private static final String VOLUME = "nodes/alpha/volumes/pvc-1";
     private static final ServiceNetwork SERVICES =
-            new ServiceNetwork(Ipv4Cidr.parse("172.24.0.0/24"));
+            new ServiceNetwork(IpPrefix.parseIpv4("172.24.0.0/24"));
 
     @TempDir Path directory;
     private Path original;

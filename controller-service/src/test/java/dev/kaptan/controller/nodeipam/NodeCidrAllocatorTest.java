@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.junit.jupiter.api.Test;
 
@@ -36,14 +35,15 @@ class NodeCidrAllocatorTest {
 
     @Test
     void aCidrRoundTripsThroughText() {
-        assertThat(Ipv4Cidr.parse("192.168.255.7/20")).hasToString("192.168.240.0/20");
+        assertThat(IpPrefix.parseIpv4("192.168.255.7/20")).hasToString("192.168.240.0/20");
     }
 
     @Test
     void namesAMalformedCidrInTheError() {
         for (var text :
                 new String[] {"10.0.0.0", "10.0.0/8", "10.0.0.256/8", "a.b.c.d/8", "::/0"}) {
-            assertThatThrownBy(() -> Ipv4Cidr.parse(text)).hasMessageContaining("'" + text + "'");
+            assertThatThrownBy(() -> IpPrefix.parseIpv4(text))
+                    .hasMessageContaining("'" + text + "'");
         }
     }
 

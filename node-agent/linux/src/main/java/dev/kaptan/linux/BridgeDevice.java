@@ -2,7 +2,6 @@ package dev.kaptan.linux;
 
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,7 +79,7 @@ public final class BridgeDevice {
     private static boolean addAddress(
             String name, ByteBuffer request, InterfaceIoctl kernel, IpPrefix range) {
         return range.family() == IpFamily.IPV4
-                ? addIpv4(request, kernel, Ipv4Cidr.parse(range.toString()))
+                ? addIpv4(request, kernel, range)
                 : kernel.call(SIOCGIFINDEX) && addIpv6(name, request.getInt(VALUE), range);
     }
 
@@ -99,9 +98,9 @@ public final class BridgeDevice {
         }
     }
 
-    private static boolean addIpv4(ByteBuffer request, InterfaceIoctl kernel, Ipv4Cidr range) {
-        return kernel.call(address(request, range.gateway().bits(), SIOCSIFADDR))
-                && kernel.call(address(request, range.mask().bits(), SIOCSIFNETMASK));
+    private static boolean addIpv4(ByteBuffer request, InterfaceIoctl kernel, IpPrefix range) {
+        return kernel.call(address(request, range.gateway().intValue(), SIOCSIFADDR))
+                && kernel.call(address(request, -1 << (32 - range.prefix()), SIOCSIFNETMASK));
     }
 
     private static boolean addIpv6(String name, int index, IpPrefix range) {

@@ -3,8 +3,8 @@ package dev.kaptan.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.testing.Polling;
@@ -84,8 +84,8 @@ public abstract class ContainerRuntimeContract {
                     assertThat(sandbox.pod()).isEqualTo(pod);
                     assertThat(sandbox.running()).isTrue();
                     assertThat(
-                                    Ipv4Cidr.parseSubnet(podCidr())
-                                            .contains(Ipv4Address.parse(sandbox.ip())))
+                                    IpPrefix.parseSubnet(podCidr())
+                                            .contains(IpAddress.parseIpv4(sandbox.ip())))
                             .isTrue();
                 });
     }

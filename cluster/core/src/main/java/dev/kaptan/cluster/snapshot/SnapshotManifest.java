@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +36,8 @@ public record SnapshotManifest(
         String directory,
         @Nullable String nodeName,
         int nodes,
-        @Nullable Ipv4Cidr podCidr,
-        @Nullable Ipv4Cidr serviceCidr,
+        @Nullable IpPrefix podCidr,
+        @Nullable IpPrefix serviceCidr,
         ClusterIpFamily family,
         Map<String, String> options,
         boolean exported,
@@ -121,8 +121,8 @@ public record SnapshotManifest(
                                 Json.text(key, "check")));
     }
 
-    private static @Nullable Ipv4Cidr cidr(ObjectNode tree, String field) {
-        return tree.hasNonNull(field) ? Ipv4Cidr.parseSubnet(Json.text(tree, field)) : null;
+    private static @Nullable IpPrefix cidr(ObjectNode tree, String field) {
+        return tree.hasNonNull(field) ? IpPrefix.parseSubnet(Json.text(tree, field)) : null;
     }
 
     /** Returns the content of its file. */

@@ -2,7 +2,7 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.runtime.host.HostNetworks;
@@ -151,7 +151,7 @@ public record ClusterNetworkSelector(
         }
     }
 
-    private void requireRoomForNodes(Ipv4Cidr pods) {
+    private void requireRoomForNodes(IpPrefix pods) {
         int nodes = config.number(ClusterSetting.NODES);
         if (pods.size() / ADDRESSES_PER_NODE < nodes) {
             throw new IllegalArgumentException(
@@ -168,8 +168,8 @@ public record ClusterNetworkSelector(
         }
     }
 
-    private static Ipv4Cidr embeddedRange(
-            Path place, @Nullable Ipv4Cidr requested, HostNetworks host) {
+    private static IpPrefix embeddedRange(
+            Path place, @Nullable IpPrefix requested, HostNetworks host) {
         if (requested != null && EmbeddedEngine.claimedPodRange(place) == null) {
             requireFree("--pod-cidr " + requested, requested, host);
             EmbeddedEngine.usePodRange(place, requested);
@@ -178,18 +178,18 @@ public record ClusterNetworkSelector(
     }
 
     /** Prefers the network that all clusters on a Docker engine share, whose bridge may exist. */
-    private static Ipv4Cidr dockerRange(@Nullable Ipv4Cidr requested, HostNetworks host) {
+    private static IpPrefix dockerRange(@Nullable IpPrefix requested, HostNetworks host) {
         var shared = NodeEngine.Docker.POD_RANGE;
         boolean usable =
                 host.conflict(shared) == null
-                        || host.reserved().contains(new Ipv4Cidr(shared.gateway(), 32));
+                        || host.reserved().contains(new IpPrefix(shared.gateway(), 32));
         if (usable && (requested == null || requested.equals(shared))) {
             return shared;
         }
         return ownDockerRange(requested, host);
     }
 
-    private static Ipv4Cidr ownDockerRange(@Nullable Ipv4Cidr requested, HostNetworks host) {
+    private static IpPrefix ownDockerRange(@Nullable IpPrefix requested, HostNetworks host) {
         if (requested == null) {
             return host.usable(HostNetworks.POD_CANDIDATES).stream()
                     .findFirst()
@@ -223,7 +223,7 @@ public record ClusterNetworkSelector(
         return new ServiceNetwork(chosen.services(), family);
     }
 
-    static void requireFree(String option, Ipv4Cidr range, HostNetworks host) {
+    static void requireFree(String option, IpPrefix range, HostNetworks host) {
         var conflict = host.conflict(range);
         if (conflict != null) {
             throw new IllegalArgumentException(

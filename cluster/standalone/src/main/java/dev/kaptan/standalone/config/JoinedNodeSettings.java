@@ -6,7 +6,6 @@ import dev.kaptan.agent.boot.config.ServiceProxyProperties;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
@@ -42,7 +41,7 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
             @Nullable String requestedEngine,
             NodeCredentials files)
             throws IOException {
-        var pods = Ipv4Cidr.parseSubnet(member.podRange());
+        var pods = IpPrefix.parseSubnet(member.podRange());
         var services = reserveServiceNetwork(directory, member.serviceRange());
         var engine =
                 EngineSelector.of(
@@ -85,7 +84,7 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
         var ranges = IpPrefix.parseOnePerFamily(range);
         var services =
                 new ServiceNetwork(
-                        Ipv4Cidr.parseSubnet(ranges.getFirst().toString()),
+                        IpPrefix.parseSubnet(ranges.getFirst().toString()),
                         ClusterIpFamily.of(ranges));
         if (!ServiceCidrAllocator.of(directory).reserve(services)) {
             throw new StartupException(

@@ -2,7 +2,7 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -61,7 +61,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
      * @throws IllegalArgumentException if the cluster cannot have the requested range
      */
     ServiceNetwork choose(
-            @Nullable StoreEndpoints etcd, @Nullable Ipv4Cidr requested, HostNetworks host) {
+            @Nullable StoreEndpoints etcd, @Nullable IpPrefix requested, HostNetworks host) {
         try {
             if (requested != null && !hasCluster()) {
                 release();
@@ -109,7 +109,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
     public @Nullable ServiceNetwork saved() {
         var text = ClusterMetadata.read(dataDirectory).serviceCidr();
-        return text == null ? null : new ServiceNetwork(Ipv4Cidr.parseSubnet(text), savedFamily());
+        return text == null ? null : new ServiceNetwork(IpPrefix.parseSubnet(text), savedFamily());
     }
 
     void saveFamily(ClusterIpFamily family) {
@@ -141,13 +141,13 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
         return new ServiceNetwork(own.services(), restored.family());
     }
 
-    private List<Ipv4Cidr> spansOfOtherClusters() {
+    private List<IpPrefix> spansOfOtherClusters() {
         return claims.ofOthers(dataDirectory).stream()
                 .map(each -> new ServiceNetwork(each).span())
                 .toList();
     }
 
-    private ServiceNetwork allocate(@Nullable Ipv4Cidr requested, HostNetworks host)
+    private ServiceNetwork allocate(@Nullable IpPrefix requested, HostNetworks host)
             throws IOException {
         if (requested != null) {
             var network = new ServiceNetwork(requested);

@@ -2,9 +2,8 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.helpers.net.Ipv6Ranges;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -24,11 +23,11 @@ import java.util.List;
  * @param services the IPv4 range of cluster IPs, from which the IPv6 range is derived; the load
  *     balancer range is adjacent to it
  */
-public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
+public record ServiceNetwork(IpPrefix services, ClusterIpFamily family) {
 
     /** The default, which starts at 10.96.0.0 like kubeadm's Service CIDR. */
     public static final ServiceNetwork DEFAULT =
-            new ServiceNetwork(Ipv4Cidr.parseSubnet("10.96.0.0/16"));
+            new ServiceNetwork(IpPrefix.parseSubnet("10.96.0.0/16"));
 
     /** The store key of the {@code kubernetes} Service, which has the first IP of the range. */
     private static final byte[] KUBERNETES_SERVICE_KEY =
@@ -40,12 +39,12 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
     private static final int PREFIX = 16;
     private static final int DNS_OFFSET = 10;
 
-    public ServiceNetwork(Ipv4Cidr services) {
+    public ServiceNetwork(IpPrefix services) {
         this(services, ClusterIpFamily.IPV4);
     }
 
-    public static ServiceNetwork from(Ipv4Address first) {
-        return new ServiceNetwork(Ipv4Cidr.subnet(first, PREFIX));
+    public static ServiceNetwork from(IpAddress first) {
+        return new ServiceNetwork(IpPrefix.bridgeSubnet(first, PREFIX));
     }
 
     /** Reads the value of a key in a store. */
@@ -66,10 +65,11 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
             }
             if (cidr.matches("[\\d.]+/(1[2-9]|2[0-4])")) {
                 boolean dual =
-                        Ipv4Cidr.parse(cidr)
+                        IpPrefix.parseIpv4(cidr)
                                 .equals(Ipv6Ranges.sourceOfServices(cidrs.path(1).asString("")));
                 return new ServiceNetwork(
-                        Ipv4Cidr.parse(cidr), dual ? ClusterIpFamily.DUAL : ClusterIpFamily.IPV4);
+                        IpPrefix.parseIpv4(cidr),
+                        dual ? ClusterIpFamily.DUAL : ClusterIpFamily.IPV4);
             }
         }
         return of(store.value(KUBERNETES_SERVICE_KEY));
@@ -86,7 +86,7 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
         try {
             var text = new String(kubernetes, StandardCharsets.UTF_8);
             var service = ModelSerialization.SHARED.unmarshal(text, Service.class);
-            return from(Ipv4Address.parse(service.getSpec().getClusterIP()).plus(-1));
+            return from(IpAddress.parseIpv4(service.getSpec().getClusterIP()).plus(-1));
         } catch (KubernetesClientException | IllegalArgumentException e) {
             return null; // the IP belongs to a smaller network than ours
         }
@@ -116,14 +116,14 @@ public record ServiceNetwork(Ipv4Cidr services, ClusterIpFamily family) {
     }
 
     /** Returns the range for Services of type LoadBalancer. */
-    public Ipv4Cidr loadBalancerRange() {
-        return Ipv4Cidr.subnet(
-                new Ipv4Address(services.first().bits() ^ services.size()), services.prefix());
+    public IpPrefix loadBalancerRange() {
+        return IpPrefix.bridgeSubnet(
+                IpAddress.ofInt(services.first().intValue() ^ services.size()), services.prefix());
     }
 
     /** Returns the range whose two halves are the cluster IPs and the load balancer IPs. */
-    Ipv4Cidr span() {
-        return new Ipv4Cidr(services.first(), services.prefix() - 1);
+    IpPrefix span() {
+        return new IpPrefix(services.first(), services.prefix() - 1).masked();
     }
 
     public List<String> ranges() {

@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,9 +92,9 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
     }
 
     /** Returns the value of a CIDR setting; null if it is not set. */
-    public @Nullable Ipv4Cidr cidr(ClusterSetting setting) {
+    public @Nullable IpPrefix cidr(ClusterSetting setting) {
         var value = get(setting);
-        return value == null ? null : Ipv4Cidr.parseSubnet(value);
+        return value == null ? null : IpPrefix.parseSubnet(value);
     }
 
     /** Returns the absolute paths of {@link ClusterSetting#MOUNT}. */

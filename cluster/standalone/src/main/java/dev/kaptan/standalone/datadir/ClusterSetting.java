@@ -2,7 +2,7 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.BuiltInComponent;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
@@ -165,14 +165,16 @@ public enum ClusterSetting {
     private void requirePrivateRange(String value, int widening) {
         var expected = "an IPv4 CIDR with a prefix length from 12 to 24, such as 172.30.0.0/16";
         require(value, "[\\d.]+/(1[2-9]|2[0-4])", expected);
-        Ipv4Cidr range;
+        IpPrefix range;
         try {
-            range = Ipv4Cidr.parseSubnet(value);
+            range = IpPrefix.parseSubnet(value);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(flag() + ": " + e.getMessage(), e);
         }
-        var used = new Ipv4Cidr(range.first(), range.prefix() - widening);
-        if (PRIVATE_BLOCKS.stream().map(Ipv4Cidr::parse).noneMatch(block -> block.contains(used))) {
+        var used = new IpPrefix(range.first(), range.prefix() - widening).masked();
+        if (PRIVATE_BLOCKS.stream()
+                .map(IpPrefix::parseIpv4)
+                .noneMatch(block -> block.contains(used))) {
             throw new IllegalArgumentException(
                     "%s %s needs the addresses %s, which are not within one of %s"
                             .formatted(flag(), value, used, String.join(", ", PRIVATE_BLOCKS)));

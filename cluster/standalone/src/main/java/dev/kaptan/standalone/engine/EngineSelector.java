@@ -4,7 +4,7 @@ import static dev.kaptan.standalone.datadir.ClusterMetadata.EMBEDDED;
 import static dev.kaptan.standalone.datadir.ClusterMetadata.SIMULATED;
 
 import dev.kaptan.cluster.component.StartupException;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
@@ -43,7 +43,7 @@ public record EngineSelector(
         @Nullable String dockerHost,
         Path dockerSocket,
         boolean root,
-        Function<Path, Ipv4Cidr> podRange) {
+        Function<Path, IpPrefix> podRange) {
 
     private static final String UNIX = "unix://";
 
@@ -70,7 +70,7 @@ public record EngineSelector(
      * Selects the engine from this process's environment, with a Pod CIDR supplied by the caller.
      */
     public static NodeEngine of(
-            Path dataDirectory, @Nullable String requested, Function<Path, Ipv4Cidr> podRange) {
+            Path dataDirectory, @Nullable String requested, Function<Path, IpPrefix> podRange) {
         boolean root = Platform.current().isContainerHost() && Platform.current().isRoot();
         return new EngineSelector(
                         dataDirectory,
@@ -108,7 +108,7 @@ public record EngineSelector(
         var engine = chooseKind();
         var range = ClusterMetadata.read(dataDirectory).podCidr();
         return range != null && engine instanceof NodeEngine.Docker docker
-                ? new NodeEngine.Docker(docker.host(), Ipv4Cidr.parseSubnet(range))
+                ? new NodeEngine.Docker(docker.host(), IpPrefix.parseSubnet(range))
                 : engine;
     }
 

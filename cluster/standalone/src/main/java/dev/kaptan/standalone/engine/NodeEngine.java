@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.engine;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.cri.CriRuntime;
 import dev.kaptan.runtime.docker.DockerRuntime;
@@ -16,10 +16,10 @@ import java.nio.file.Path;
 public sealed interface NodeEngine {
 
     /** Returns the cluster's Pod CIDR. */
-    Ipv4Cidr podRange();
+    IpPrefix podRange();
 
     /** Returns the range from which Nodes get their Pod CIDRs. */
-    default Ipv4Cidr nodeRanges() {
+    default IpPrefix nodeRanges() {
         return podRange();
     }
 
@@ -61,9 +61,9 @@ public sealed interface NodeEngine {
      *
      * @param host for example {@code unix:///var/run/docker.sock}
      */
-    record Docker(String host, Ipv4Cidr podRange) implements NodeEngine {
+    record Docker(String host, IpPrefix podRange) implements NodeEngine {
 
-        public static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
+        public static final IpPrefix POD_RANGE = IpPrefix.parseSubnet("10.244.0.0/16");
         public static final String SHARED_NETWORK = "kaptan";
 
         public Docker(String host) {
@@ -94,17 +94,17 @@ public sealed interface NodeEngine {
     record Simulated() implements NodeEngine {
 
         @Override
-        public Ipv4Cidr podRange() {
+        public IpPrefix podRange() {
             return Docker.POD_RANGE;
         }
 
         /** Nothing is routed, so the range can be large enough for 1,024 Nodes. */
         @Override
-        public Ipv4Cidr nodeRanges() {
-            return Ipv4Cidr.parseSubnet(SimulatedNodes.POD_RANGE);
+        public IpPrefix nodeRanges() {
+            return IpPrefix.parseSubnet(SimulatedNodes.POD_RANGE);
         }
     }
 
     /** The embedded containerd, which Kaptan installs in a directory and runs itself. */
-    record Embedded(Path directory, Ipv4Cidr podRange) implements NodeEngine {}
+    record Embedded(Path directory, IpPrefix podRange) implements NodeEngine {}
 }

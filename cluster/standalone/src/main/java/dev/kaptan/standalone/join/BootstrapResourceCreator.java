@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.join;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -95,7 +95,7 @@ public final class BootstrapResourceCreator {
     }
 
     private static boolean contains(String range, String cidr) {
-        return !cidr.contains(":") && Ipv4Cidr.parse(range).contains(Ipv4Cidr.parse(cidr));
+        return !cidr.contains(":") && IpPrefix.parseIpv4(range).contains(IpPrefix.parseIpv4(cidr));
     }
 
     private List<HasMetadata> roles() {

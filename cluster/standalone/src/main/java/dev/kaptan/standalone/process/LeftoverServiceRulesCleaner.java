@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.process;
 
 import dev.kaptan.agent.host.HostNetworkRulesCleaner;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
@@ -50,7 +50,7 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
     /** Returns the Pod CIDR of the cluster that this host joined, or else the engine's Pod CIDR. */
     private String podRange(NodeEngine engine) {
         var member = JoinedNodeConfig.read(dataDirectory);
-        var range = member == null ? engine.podRange() : Ipv4Cidr.parse(member.podRange());
+        var range = member == null ? engine.podRange() : IpPrefix.parseIpv4(member.podRange());
         return ServiceCidrAllocator.of(dataDirectory).savedFamily().podRanges(range);
     }
 

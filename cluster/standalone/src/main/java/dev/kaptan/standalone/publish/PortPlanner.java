@@ -3,8 +3,7 @@ package dev.kaptan.standalone.publish;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpAddress;
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -107,13 +106,13 @@ record PortPlanner(boolean loadBalancers) {
     }
 
     /** Returns whether a Service's status has an address that no part of Kaptan assigns. */
-    static boolean hasAddressOfAnother(Service service, Ipv4Cidr ownRange) {
+    static boolean hasAddressOfAnother(Service service, IpPrefix ownRange) {
         return service.getStatus().getLoadBalancer().getIngress().stream()
                 .map(each -> Objects.requireNonNullElse(each.getIp(), ""))
                 .anyMatch(ip ->
                         !ip.equals(ForwarderContainers.HOST_ADDRESS)
                                 && !(IpAddress.isIpv4(ip)
-                                        && ownRange.contains(Ipv4Address.parse(ip))));
+                                        && ownRange.contains(IpAddress.parseIpv4(ip))));
     }
 
     List<PortForward> forwardsOf(Service service) {

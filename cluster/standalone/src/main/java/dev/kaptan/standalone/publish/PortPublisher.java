@@ -7,7 +7,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.OuterEngine;
@@ -49,7 +49,7 @@ public final class PortPublisher implements AutoCloseable {
     private final KubernetesClient client;
     private final OuterEngine engine;
     private final PortPlanner planner;
-    private final Ipv4Cidr ownRange;
+    private final IpPrefix ownRange;
     private final ObjectIsolation<HasMetadata> isolation;
     private final EventRecorder events;
     private final SharedInformers informers;
@@ -68,7 +68,7 @@ public final class PortPublisher implements AutoCloseable {
      *     assigns addresses
      */
     public PortPublisher(
-            KubernetesClient client, String dockerHost, boolean loadBalancers, Ipv4Cidr ownRange) {
+            KubernetesClient client, String dockerHost, boolean loadBalancers, IpPrefix ownRange) {
         this.ownRange = ownRange;
         this.client = client;
         engine = new OuterEngine(dockerHost);

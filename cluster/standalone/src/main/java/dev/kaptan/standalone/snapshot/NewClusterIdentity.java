@@ -3,7 +3,7 @@ package dev.kaptan.standalone.snapshot;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -157,7 +157,7 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
     }
 
     /** The nodes of other hosts can stay only if the range does. */
-    private void adoptPodRange(Ipv4Cidr range, @Nullable String engine) throws IOException {
+    private void adoptPodRange(IpPrefix range, @Nullable String engine) throws IOException {
         if (HostNetworks.read().conflict(range) != null) {
             return;
         }

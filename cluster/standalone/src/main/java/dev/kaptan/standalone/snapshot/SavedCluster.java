@@ -7,7 +7,7 @@ import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.store.StoredObjects;
@@ -152,7 +152,7 @@ public record SavedCluster(
                 assumedDirectory,
                 count > 0 || names.isEmpty() ? null : names.getFirst(),
                 Math.max(count, 1),
-                podCidr.find() ? Ipv4Cidr.parseSubnet(podCidr.group(1) + ".0.0/16") : null,
+                podCidr.find() ? IpPrefix.parseSubnet(podCidr.group(1) + ".0.0/16") : null,
                 network == null ? null : network.services(),
                 network == null ? ClusterIpFamily.IPV4 : network.family(),
                 Map.of(),

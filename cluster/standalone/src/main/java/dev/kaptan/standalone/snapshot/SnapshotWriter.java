@@ -2,7 +2,7 @@ package dev.kaptan.standalone.snapshot;
 
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
@@ -77,7 +77,7 @@ public record SnapshotWriter(Path dataDirectory) {
         }
         var nodeName = plane != null && plane.node() != null ? plane.node() : metadata.nodeName();
         var dockerRange =
-                metadata.podCidr() == null ? null : Ipv4Cidr.parseSubnet(metadata.podCidr());
+                metadata.podCidr() == null ? null : IpPrefix.parseSubnet(metadata.podCidr());
         return new SnapshotManifest(
                 dataDirectory.toString(),
                 nodeName,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.helpers.net.ClusterIpFamily;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.datadir.ClusterConfig;
@@ -50,7 +50,7 @@ class ClusterNetworkSelectorTest {
                                 new CidrClaims(directory.resolve("claims/services"))),
                         config,
                         new HostNetworks(
-                                Stream.of(routes).map(Ipv4Cidr::parse).toList(), List.of()));
+                                Stream.of(routes).map(IpPrefix::parseIpv4).toList(), List.of()));
         var engine = selector.engine();
         return engine.podRange() + " " + String.join(" ", selector.services(engine, null).ranges());
     }
@@ -141,7 +141,7 @@ class ClusterNetworkSelectorTest {
     @CsvSource({"10.96.0.0/16", "10.0.0.0/12", "10.0.16.0/20", "192.168.254.0/24"})
     void aStoreRevealsItsIpFamilies(String range) throws IOException {
         for (var family : ClusterIpFamily.values()) {
-            var network = new ServiceNetwork(Ipv4Cidr.parse(range), family);
+            var network = new ServiceNetwork(IpPrefix.parseIpv4(range), family);
             var stored =
                     "{\"spec\":{\"cidrs\":[\"%s\"]}}"
                             .formatted(network.clusterIpRanges().replace(",", "\",\""));

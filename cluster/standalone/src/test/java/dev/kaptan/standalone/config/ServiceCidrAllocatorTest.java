@@ -2,7 +2,7 @@ package dev.kaptan.standalone.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.standalone.control.ControlServer;
 import dev.kaptan.standalone.control.ControlSocket;
@@ -77,7 +77,7 @@ class ServiceCidrAllocatorTest {
     @Test
     void aRestoredClusterHasTheNetworkOfItsBackup() throws Exception {
         var before = of("a").choose(null);
-        var backup = ServiceNetwork.from(Ipv4Address.parse("10.120.0.0"));
+        var backup = ServiceNetwork.from(IpAddress.parseIpv4("10.120.0.0"));
         assertThat(of("a").release()).isEqualTo(before.ranges());
         assertThat(of("a").reserve(backup)).isTrue();
         assertThat(of("a").choose(null)).isEqualTo(backup);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.cluster.component.StartupException;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ class EngineSelectorTest {
     /** Does not reserve a Pod CIDR on the test host. */
     private static EngineSelector choice(
             Path data, @Nullable String desired, @Nullable String host, Path socket, boolean root) {
-        var range = Ipv4Cidr.parseSubnet("10.244.0.0/16");
+        var range = IpPrefix.parseSubnet("10.244.0.0/16");
         return new EngineSelector(data, desired, host, socket, root, engine -> range);
     }
 

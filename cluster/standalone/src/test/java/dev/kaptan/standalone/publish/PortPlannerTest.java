@@ -2,7 +2,7 @@ package dev.kaptan.standalone.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -145,7 +145,7 @@ class PortPlannerTest {
                         .endLoadBalancer()
                         .endStatus()
                         .build();
-        assertThat(PortPlanner.hasAddressOfAnother(service, Ipv4Cidr.parse("10.97.0.0/16")))
+        assertThat(PortPlanner.hasAddressOfAnother(service, IpPrefix.parseIpv4("10.97.0.0/16")))
                 .isEqualTo(expected);
     }
 }

@@ -48,12 +48,12 @@ public enum ClusterIpFamily {
     }
 
     /** Returns the Pod CIDRs that go with an IPv4 range, in the form of {@link #join}. */
-    public String podRanges(Ipv4Cidr range) {
+    public String podRanges(IpPrefix range) {
         return join(range.toString(), Ipv6Ranges.ofPods(range).toString());
     }
 
     /** Like {@link #podRanges}, for cluster IPs or load balancer IPs. */
-    public String serviceRanges(Ipv4Cidr range) {
+    public String serviceRanges(IpPrefix range) {
         return join(range.toString(), Ipv6Ranges.ofServices(range).toString());
     }
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -45,6 +46,25 @@ public final class IpAddress {
         } catch (IllegalArgumentException invalid) {
             return null;
         }
+    }
+
+    /**
+     * Parses an IPv4 address. Like the API server in older fields, it ignores leading zeros.
+     *
+     * @throws IllegalArgumentException with Go's message if the text is anything else
+     */
+    public static IpAddress parseIpv4(String text) {
+        return new IpAddress(parseIpv4(text.replaceAll("(^|\\.)0+(?=[0-9])", "$1"), text));
+    }
+
+    /** Returns the IPv4 address whose first octet is the most significant byte. */
+    public static IpAddress ofInt(int value) {
+        return new IpAddress(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
+    }
+
+    /** Returns the last 32 bits. For an IPv4 address, it is the inverse of {@link #ofInt}. */
+    public int intValue() {
+        return ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES);
     }
 
     /** Returns an IPv6 address in the form of RFC 5952, and any other text unchanged. */
@@ -162,6 +182,11 @@ public final class IpAddress {
     public IpAddress plus(BigInteger distance) {
         byte[] sum = number().add(distance).setBit(bits()).toByteArray();
         return new IpAddress(Arrays.copyOfRange(sum, sum.length - bytes.length, sum.length));
+    }
+
+    /** Like {@link #plus(BigInteger)}. */
+    public IpAddress plus(long distance) {
+        return plus(BigInteger.valueOf(distance));
     }
 
     /** Returns the address as an unsigned number. */

@@ -79,6 +79,50 @@ public record IpPrefix(IpAddress address, int prefix) {
         return List.copyOf(ranges);
     }
 
+    /**
+     * Parses {@code a.b.c.d/n} like {@link #parseLenient}, and clears the host bits.
+     *
+     * @throws IllegalArgumentException if the text is anything else
+     */
+    public static IpPrefix parseIpv4(String text) {
+        return requireIpv4(text).masked();
+    }
+
+    /**
+     * Parses an IPv4 CIDR and validates it like {@link #bridgeSubnet}.
+     *
+     * @throws IllegalArgumentException if the text is malformed or not a valid bridge subnet
+     */
+    public static IpPrefix parseSubnet(String text) {
+        var range = requireIpv4(text);
+        return bridgeSubnet(range.address, range.prefix);
+    }
+
+    private static IpPrefix requireIpv4(String text) {
+        var range = parseLenient(text);
+        if (range == null || range.family() != IpFamily.IPV4) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid IPv4 CIDR such as 10.244.0.0/16");
+        }
+        return range;
+    }
+
+    /**
+     * Creates an IPv4 range that is valid as the subnet of a network bridge.
+     *
+     * @throws IllegalArgumentException if the prefix length is not 8 to 30, or host bits are set
+     */
+    public static IpPrefix bridgeSubnet(IpAddress first, int prefix) {
+        if (prefix < 8 || prefix > 30) {
+            throw new IllegalArgumentException("prefix must be 8 to 30, is " + prefix);
+        }
+        if (!first.masked(prefix).equals(first)) {
+            throw new IllegalArgumentException(
+                    "%s/%d must not have host bits set".formatted(first, prefix));
+        }
+        return new IpPrefix(first, prefix);
+    }
+
     private static IllegalArgumentException parseError(String text, String detail) {
         return new IllegalArgumentException(
                 "netip.ParsePrefix(" + GoStrings.quote(text) + "): " + detail);
@@ -104,9 +148,28 @@ public record IpPrefix(IpAddress address, int prefix) {
         return address.family();
     }
 
+    public IpAddress first() {
+        return address.masked(prefix);
+    }
+
+    public IpAddress last() {
+        return subnet(prefix, 1).address.plus(-1);
+    }
+
+    /** Returns the first usable address, which is reserved for the default gateway. */
+    public IpAddress gateway() {
+        return at(1);
+    }
+
+    /** Returns the number of addresses, at most {@link Integer#MAX_VALUE}. */
+    public int size() {
+        int hostBits = address.bits() - prefix;
+        return hostBits < Integer.SIZE - 1 ? 1 << hostBits : Integer.MAX_VALUE;
+    }
+
     /** Returns the address at an offset from the start of this range. */
     public IpAddress at(long offset) {
-        return address.masked(prefix).plus(BigInteger.valueOf(offset));
+        return first().plus(offset);
     }
 
     /** Returns the zero-based {@code index}th of this range's subnets with a prefix length. */

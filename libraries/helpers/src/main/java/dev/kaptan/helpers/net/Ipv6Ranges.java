@@ -17,17 +17,17 @@ public final class Ipv6Ranges {
     private Ipv6Ranges() {}
 
     /** Returns a /64 for each /24: {@code fd00:10:244::/56} for {@code 10.244.0.0/16}. */
-    public static IpPrefix ofPods(Ipv4Cidr range) {
+    public static IpPrefix ofPods(IpPrefix range) {
         return new IpPrefix(first(range), range.prefix() + 40);
     }
 
     /** Returns a range of the same size: {@code fd00:10:96::/112} for {@code 10.96.0.0/16}. */
-    public static IpPrefix ofServices(Ipv4Cidr range) {
+    public static IpPrefix ofServices(IpPrefix range) {
         return new IpPrefix(first(range), range.prefix() + 96);
     }
 
     /** Inverts {@link #ofServices}. Returns null for a range that it does not produce. */
-    public static @Nullable Ipv4Cidr sourceOfServices(String range) {
+    public static @Nullable IpPrefix sourceOfServices(String range) {
         var parts = SERVICES.matcher(range);
         var source =
                 parts.matches()
@@ -42,11 +42,11 @@ public final class Ipv6Ranges {
                                                         16),
                                                 Integer.parseInt(parts.group(4)) - 96))
                         : null;
-        return source == null ? null : Ipv4Cidr.parse(source.toString());
+        return source == null ? null : source.masked();
     }
 
-    private static IpAddress first(Ipv4Cidr range) {
-        int bits = range.first().bits();
+    private static IpAddress first(IpPrefix range) {
+        int bits = range.first().intValue();
         return IpAddress.parse(
                 "fd00:%s:%s:%x::".formatted(bits >>> 24, bits >>> 16 & 255, bits >>> 8 & 255));
     }

@@ -2,7 +2,6 @@ package dev.kaptan.network.route;
 
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
-import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.network.proxy.IpAddresses;
 
 import java.io.IOException;
@@ -140,7 +139,7 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
         int id = IpAddresses.id(peer);
         return IpFamily.of(source)
                 .select(
-                        new Ipv4Address(id).toString(),
+                        IpAddress.ofInt(id).toString(),
                         "fe80::%x:%x".formatted(id >>> 16, id & 0xffff));
     }
 

@@ -3,7 +3,7 @@ package dev.kaptan.network.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -220,7 +220,7 @@ class SessionAffinityTrafficTest {
 
     private static String clientKey(int number) {
         return settings.family()
-                .select(new Ipv4Address(number).toString(), Integer.toString(number));
+                .select(IpAddress.ofInt(number).toString(), Integer.toString(number));
     }
 
     private static List<String> values() throws Exception {

@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.address;
 
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,7 @@ import java.util.Set;
  * @param leases maps each allocated address to {@link #PENDING}, or to the value of {@code
  *     sequence} when the container engine confirmed it
  */
-public record AddressPool(
-        Ipv4Cidr range, Map<Ipv4Address, Long> leases, int cursor, long sequence) {
+public record AddressPool(IpPrefix range, Map<IpAddress, Long> leases, int cursor, long sequence) {
 
     public static final long PENDING = Long.MAX_VALUE;
 
@@ -28,7 +27,7 @@ public record AddressPool(
         leases = Map.copyOf(leases);
     }
 
-    public static AddressPool of(Ipv4Cidr range, Set<Ipv4Address> taken) {
+    public static AddressPool of(IpPrefix range, Set<IpAddress> taken) {
         return new AddressPool(range, Map.of(), FIRST, 0).refreshed(taken, 0);
     }
 
@@ -37,9 +36,9 @@ public record AddressPool(
     }
 
     /** Returns the next free address, or null if all are allocated. */
-    public @Nullable Ipv4Address next() {
+    public @Nullable IpAddress next() {
         for (int i = 0; i < capacity(); i++) {
-            Ipv4Address address = range.first().plus(FIRST + (cursor - FIRST + i) % capacity());
+            IpAddress address = range.first().plus(FIRST + (cursor - FIRST + i) % capacity());
             if (!leases.containsKey(address)) {
                 return address;
             }
@@ -47,10 +46,10 @@ public record AddressPool(
         return null;
     }
 
-    public AddressPool reserved(Ipv4Address address) {
+    public AddressPool reserved(IpAddress address) {
         var taken = new HashMap<>(leases);
         taken.put(address, PENDING);
-        int after = address.bits() - range.first().bits() + 1;
+        int after = address.intValue() - range.first().intValue() + 1;
         return new AddressPool(range, taken, after > capacity() + 1 ? FIRST : after, sequence);
     }
 
@@ -58,13 +57,13 @@ public record AddressPool(
      * Returns a copy in which the address is confirmed: the engine has created the container that
      * uses it.
      */
-    public AddressPool confirmed(Ipv4Address address) {
+    public AddressPool confirmed(IpAddress address) {
         var taken = new HashMap<>(leases);
         taken.put(address, sequence + 1);
         return new AddressPool(range, taken, cursor, sequence + 1);
     }
 
-    public AddressPool released(Ipv4Address address) {
+    public AddressPool released(IpAddress address) {
         var taken = new HashMap<>(leases);
         taken.remove(address);
         return new AddressPool(range, taken, cursor, sequence);
@@ -76,7 +75,7 @@ public record AddressPool(
      *
      * @param asOf the pool's {@code sequence} when the list was requested
      */
-    public AddressPool refreshed(Set<Ipv4Address> listed, long asOf) {
+    public AddressPool refreshed(Set<IpAddress> listed, long asOf) {
         var taken = new HashMap<>(leases);
         taken.entrySet().removeIf(e -> e.getValue() <= asOf && !listed.contains(e.getKey()));
         listed.stream().filter(range::contains).forEach(a -> taken.putIfAbsent(a, asOf));

@@ -2,7 +2,6 @@ package dev.kaptan.runtime.address;
 
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
@@ -28,7 +27,7 @@ public record PodCidrs(List<IpPrefix> ranges) {
         Stream.of(text.split(","))
                 .map(String::strip)
                 .filter(each -> IpFamily.of(each) == IpFamily.IPV4)
-                .forEach(Ipv4Cidr::parseSubnet);
+                .forEach(IpPrefix::parseSubnet);
         return new PodCidrs(IpPrefix.parseOnePerFamily(text));
     }
 
@@ -46,13 +45,13 @@ public record PodCidrs(List<IpPrefix> ranges) {
     }
 
     /** Returns the IPv4 range, or fails with {@link Kind#NETWORK}. */
-    public Ipv4Cidr requireIpv4() {
+    public IpPrefix requireIpv4() {
         var range = of(IpFamily.IPV4);
         if (range == null) {
             throw ContainerRuntimeException.of(
                     Kind.NETWORK, "this engine needs an IPv4 range beside " + this);
         }
-        return Ipv4Cidr.parse(range.toString());
+        return range.masked();
     }
 
     /** Returns whether each of a node's ranges is a part of one of these. */

@@ -4,7 +4,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerNetwork;
 
-import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
@@ -62,7 +62,7 @@ final class DockerSandboxClient {
     }
 
     /** Returns the addresses of sandboxes that are running or may still be started. */
-    static Set<Ipv4Address> takenAddresses(DockerEngineClient engine, String node) {
+    static Set<IpAddress> takenAddresses(DockerEngineClient engine, String node) {
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,
                 () ->
@@ -75,7 +75,7 @@ final class DockerSandboxClient {
                                 .stream()
                                 .map(found -> new RuntimeLabels(found.getLabels()).address())
                                 .flatMap(Stream::ofNullable)
-                                .map(Ipv4Address::parse)
+                                .map(IpAddress::parseIpv4)
                                 .collect(Collectors.toSet()));
     }
 
@@ -213,7 +213,7 @@ final class DockerSandboxClient {
         remover.stop(id, Duration.ofSeconds(1));
         String address = new RuntimeLabels(found.getConfig().getLabels()).address();
         if (address != null) {
-            network.release(Ipv4Address.parse(address));
+            network.release(IpAddress.parseIpv4(address));
         }
     }
 

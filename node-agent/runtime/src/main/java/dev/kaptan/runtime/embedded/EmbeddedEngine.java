@@ -2,7 +2,7 @@ package dev.kaptan.runtime.embedded;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.address.PodCidrs;
@@ -72,7 +72,7 @@ public final class EmbeddedEngine {
      * Returns the cluster's Pod CIDR, which nothing else on the host uses. It is chosen on the
      * first call and kept until the engine is removed.
      */
-    public static Ipv4Cidr podRange(Path directory) {
+    public static IpPrefix podRange(Path directory) {
         try {
             return PodCidrAllocator.ofHost().of(new EngineDirectoryLayout(directory));
         } catch (IOException e) {
@@ -81,7 +81,7 @@ public final class EmbeddedEngine {
     }
 
     /** Like {@link #podRange(Path)}, but chooses among the ranges that remain on the given host. */
-    public static Ipv4Cidr podRange(Path directory, HostNetworks host) {
+    public static IpPrefix podRange(Path directory, HostNetworks host) {
         try {
             return PodCidrAllocator.ofHost().of(new EngineDirectoryLayout(directory), host);
         } catch (IOException e) {
@@ -94,7 +94,7 @@ public final class EmbeddedEngine {
      *
      * @throws ContainerRuntimeException if another cluster on the host uses it
      */
-    public static void usePodRange(Path directory, Ipv4Cidr range) {
+    public static void usePodRange(Path directory, IpPrefix range) {
         try {
             PodCidrAllocator.ofHost().use(range, new EngineDirectoryLayout(directory));
         } catch (IOException e) {
@@ -103,7 +103,7 @@ public final class EmbeddedEngine {
     }
 
     /** Returns the Pod CIDR that the engine has already claimed, or null. */
-    public static @Nullable Ipv4Cidr claimedPodRange(Path directory) {
+    public static @Nullable IpPrefix claimedPodRange(Path directory) {
         try {
             return PodCidrAllocator.readRecorded(
                     directory.resolve(EngineDirectoryLayout.POD_RANGE));

@@ -4,7 +4,6 @@ import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.HostIpv6;
@@ -38,7 +37,7 @@ public final class NodeNetwork {
     }
 
     /** Returns the network's IPv4 CIDR, or null if the nodes share the host's network. */
-    public @Nullable Ipv4Cidr range() {
+    public @Nullable IpPrefix range() {
         try {
             return PodCidrAllocator.readRecorded(files.nodeRange());
         } catch (IOException e) {

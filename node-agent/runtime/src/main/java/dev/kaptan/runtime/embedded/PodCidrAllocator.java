@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.service.DurableFiles;
@@ -23,11 +23,11 @@ record PodCidrAllocator(CidrClaims claims) {
         return new PodCidrAllocator(new CidrClaims(Path.of("/var/lib/kaptan/pod-ranges")));
     }
 
-    Ipv4Cidr of(EngineDirectoryLayout files) throws IOException {
+    IpPrefix of(EngineDirectoryLayout files) throws IOException {
         return of(files, HostNetworks.read());
     }
 
-    Ipv4Cidr of(EngineDirectoryLayout files, HostNetworks host) throws IOException {
+    IpPrefix of(EngineDirectoryLayout files, HostNetworks host) throws IOException {
         var chosen = readRecorded(files.podRange());
         if (chosen != null) {
             claims.tryClaim(chosen, files.directory());
@@ -45,7 +45,7 @@ record PodCidrAllocator(CidrClaims claims) {
     }
 
     /** Claims a given Pod CIDR: the user's, or that of the cluster that this host joins. */
-    void use(Ipv4Cidr range, EngineDirectoryLayout files) throws IOException {
+    void use(IpPrefix range, EngineDirectoryLayout files) throws IOException {
         if (range.equals(readRecorded(files.podRange()))) {
             claims.tryClaim(range, files.directory());
             return;
@@ -70,17 +70,17 @@ record PodCidrAllocator(CidrClaims claims) {
     /**
      * Reads the Pod CIDR from a file. Returns null if the file is missing or, after a crash, empty.
      */
-    static @Nullable Ipv4Cidr readRecorded(Path file) throws IOException {
+    static @Nullable IpPrefix readRecorded(Path file) throws IOException {
         var text = Files.exists(file) ? Files.readString(file).strip() : "";
-        return text.isEmpty() ? null : Ipv4Cidr.parseSubnet(text);
+        return text.isEmpty() ? null : IpPrefix.parseSubnet(text);
     }
 
     /**
      * Returns the Pod CIDRs of running engines. The routing table does not show them until a Pod
      * has started.
      */
-    private static List<Ipv4Cidr> rangesOfRunningEngines() throws IOException {
-        var ranges = new ArrayList<Ipv4Cidr>();
+    private static List<IpPrefix> rangesOfRunningEngines() throws IOException {
+        var ranges = new ArrayList<IpPrefix>();
         for (var directory : ContainerdProcess.directories()) {
             var range = readRecorded(directory.resolve(EngineDirectoryLayout.POD_RANGE));
             if (range != null) {

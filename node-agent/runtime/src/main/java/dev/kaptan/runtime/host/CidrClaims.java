@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.host;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ public record CidrClaims(Path directory) {
      *
      * @return null if none is free
      */
-    public @Nullable Ipv4Cidr claimFirst(List<Ipv4Cidr> candidates, Path owner) throws IOException {
+    public @Nullable IpPrefix claimFirst(List<IpPrefix> candidates, Path owner) throws IOException {
         var taken = ofOthers(owner);
         for (var range : candidates) {
             if (taken.stream().noneMatch(range::overlaps) && tryClaim(range, owner)) {
@@ -44,19 +44,19 @@ public record CidrClaims(Path directory) {
     }
 
     /** Returns the ranges of the other owners that still exist. */
-    public List<Ipv4Cidr> ofOthers(Path owner) {
+    public List<IpPrefix> ofOthers(Path owner) {
         return List.copyOf(otherOwners(owner).keySet());
     }
 
     /** Returns the other owners that still exist, by their ranges. */
-    public Map<Ipv4Cidr, Path> otherOwners(Path owner) {
-        var owners = new LinkedHashMap<Ipv4Cidr, Path>();
+    public Map<IpPrefix, Path> otherOwners(Path owner) {
+        var owners = new LinkedHashMap<IpPrefix, Path>();
         for (var name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
             try {
                 var present = Path.of(Files.readString(directory.resolve(name)));
                 if (!present.equals(owner) && present.isAbsolute() && Files.isDirectory(present)) {
                     owners.put(
-                            Ipv4Cidr.parse(
+                            IpPrefix.parseIpv4(
                                     name.contains("_")
                                             ? name.replace('_', '/')
                                             : name + "/" + USUAL_PREFIX),
@@ -73,7 +73,7 @@ public record CidrClaims(Path directory) {
      * Claims a range. Returns false if another owner, running or not, has it. If this process may
      * not write to the claims directory, returns true without recording the claim.
      */
-    public boolean tryClaim(Ipv4Cidr range, Path owner) throws IOException {
+    public boolean tryClaim(IpPrefix range, Path owner) throws IOException {
         var claim = claimFile(range);
         try {
             if (Files.exists(claim)) {
@@ -99,7 +99,7 @@ public record CidrClaims(Path directory) {
      *
      * @return whether the range was claimed by this owner
      */
-    public boolean release(Ipv4Cidr range, Path owner) throws IOException {
+    public boolean release(IpPrefix range, Path owner) throws IOException {
         var claim = claimFile(range);
         boolean had = Files.exists(claim) && Files.readString(claim).equals(owner.toString());
         if (had) {
@@ -129,7 +129,7 @@ public record CidrClaims(Path directory) {
         return claims == null || claims.length == 0;
     }
 
-    private Path claimFile(Ipv4Cidr range) {
+    private Path claimFile(IpPrefix range) {
         return directory.resolve(
                 range.first() + (range.prefix() == USUAL_PREFIX ? "" : "_" + range.prefix()));
     }

@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.host;
 
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ public final class KernelRouteReader {
      * Returns the destination networks of the host's routes, or an empty list if {@code /proc} does
      * not provide them.
      */
-    public static List<Ipv4Cidr> read() throws IOException {
+    public static List<IpPrefix> read() throws IOException {
         return Files.exists(TABLE) ? parse(Files.readAllLines(TABLE)) : List.of();
     }
 
@@ -27,13 +27,13 @@ public final class KernelRouteReader {
      * Parses all destinations except the default route; addresses are little-endian hexadecimal
      * numbers (proc(5)).
      */
-    static List<Ipv4Cidr> parse(List<String> table) {
+    static List<IpPrefix> parse(List<String> table) {
         return table.stream()
                 .skip(1)
                 .map(line -> line.split("\t"))
                 .map(fields -> new int[] {address(fields[1]), Integer.bitCount(address(fields[7]))})
                 .filter(route -> route[1] >= 8 && route[1] <= 30)
-                .map(route -> Ipv4Cidr.subnet(new Ipv4Address(route[0]), route[1]))
+                .map(route -> IpPrefix.bridgeSubnet(IpAddress.ofInt(route[0]), route[1]))
                 .toList();
     }
 

@@ -2,10 +2,9 @@ package dev.kaptan.runtime.memory;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
@@ -30,12 +29,12 @@ final class InMemorySandboxStore {
     private final Map<String, Sandbox> sandboxes = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
 
-    private final Map<String, Ipv4Address> leases = new ConcurrentHashMap<>();
+    private final Map<String, IpAddress> leases = new ConcurrentHashMap<>();
     private volatile List<IpPrefix> ranges = List.of();
 
     /** A sandbox has the same offset in each range, so one pool serves all families. */
     void setPodCidrs(PodCidrs podCidrs) {
-        var range = Ipv4Cidr.parse(Objects.toString(podCidrs.of(IpFamily.IPV4), "0.0.0.0/24"));
+        var range = IpPrefix.parseIpv4(Objects.toString(podCidrs.of(IpFamily.IPV4), "0.0.0.0/24"));
         ranges = podCidrs.ranges();
         pool.updateAndGet(now ->
                 now != null && now.range().equals(range) ? now : AddressPool.of(range, Set.of()));
@@ -52,9 +51,9 @@ final class InMemorySandboxStore {
     void run(String id, SandboxSpec spec, Instant now) {
         var ips = new ArrayList<String>();
         if (!spec.hostNetwork()) {
-            Ipv4Address lease = allocateAddress();
+            IpAddress lease = allocateAddress();
             leases.put(id, lease);
-            long offset = lease.number() - requireNonNull(pool.get()).range().first().number();
+            long offset = lease.intValue() - requireNonNull(pool.get()).range().first().intValue();
             ranges.forEach(range -> ips.add(range.at(offset).toString()));
         }
         sandboxes.put(
@@ -70,13 +69,13 @@ final class InMemorySandboxStore {
                         now));
     }
 
-    private Ipv4Address allocateAddress() {
+    private IpAddress allocateAddress() {
         while (true) {
             AddressPool now = pool.get();
             if (now == null) {
                 throw ContainerRuntimeException.of(Kind.NETWORK, "the node has no pod CIDR yet");
             }
-            Ipv4Address address = now.next();
+            IpAddress address = now.next();
             if (address == null) {
                 throw ContainerRuntimeException.of(
                         Kind.NETWORK, "no free pod address is left in " + ranges.getFirst());
@@ -95,7 +94,7 @@ final class InMemorySandboxStore {
             return false;
         }
         boolean stopped = sandboxes.replace(id, before, after);
-        Ipv4Address free = stopped ? leases.remove(id) : null;
+        IpAddress free = stopped ? leases.remove(id) : null;
         if (free != null) {
             pool.updateAndGet(now -> now == null ? null : now.released(free));
         }

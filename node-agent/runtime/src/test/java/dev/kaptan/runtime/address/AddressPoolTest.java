@@ -2,8 +2,8 @@ package dev.kaptan.runtime.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +15,13 @@ import java.util.SplittableRandom;
 
 class AddressPoolTest {
 
-    private static final Ipv4Cidr RANGE = Ipv4Cidr.parseSubnet("10.244.3.0/28");
+    private static final IpPrefix RANGE = IpPrefix.parseSubnet("10.244.3.0/28");
 
     @Test
     void skipsTheNetworkGatewayAndBroadcastAddresses() {
         List<String> given = new ArrayList<>();
         AddressPool pool = AddressPool.of(RANGE, Set.of());
-        for (Ipv4Address next = pool.next(); next != null; next = pool.next()) {
+        for (IpAddress next = pool.next(); next != null; next = pool.next()) {
             given.add(next.toString());
             pool = pool.reserved(next);
         }
@@ -31,7 +31,7 @@ class AddressPoolTest {
     @Test
     void usesAReleasedAddressLast() {
         AddressPool pool = AddressPool.of(RANGE, Set.of());
-        Ipv4Address first = pool.next();
+        IpAddress first = pool.next();
         pool = pool.reserved(first).released(first);
         for (int i = 0; i < 12; i++) {
             assertThat(pool.next()).isNotEqualTo(first);
@@ -42,8 +42,8 @@ class AddressPoolTest {
 
     @Test
     void freesAddressesTheEngineNoLongerLists() {
-        Ipv4Address old = Ipv4Address.parse("10.244.3.5");
-        Ipv4Address kept = Ipv4Address.parse("10.244.3.6");
+        IpAddress old = IpAddress.parseIpv4("10.244.3.5");
+        IpAddress kept = IpAddress.parseIpv4("10.244.3.6");
         AddressPool pool = AddressPool.of(RANGE, Set.of(old, kept));
         assertThat(pool.refreshed(Set.of(kept), pool.sequence()).leases()).containsOnlyKeys(kept);
     }
@@ -52,9 +52,9 @@ class AddressPoolTest {
     void keepsAddressesTheEngineCouldNotListYet() {
         AddressPool pool = AddressPool.of(RANGE, Set.of());
         long asOf = pool.sequence();
-        Ipv4Address pending = pool.next();
+        IpAddress pending = pool.next();
         pool = pool.reserved(pending);
-        Ipv4Address settled = pool.next();
+        IpAddress settled = pool.next();
         pool = pool.reserved(settled).confirmed(settled);
         assertThat(pool.refreshed(Set.of(), asOf).leases()).containsOnlyKeys(pending, settled);
         assertThat(pool.refreshed(Set.of(), pool.sequence()).leases()).containsOnlyKeys(pending);
@@ -65,9 +65,9 @@ class AddressPoolTest {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         AddressPool pool = AddressPool.of(RANGE, Set.of());
-        List<Ipv4Address> live = new ArrayList<>();
+        List<IpAddress> live = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            Ipv4Address next = pool.next();
+            IpAddress next = pool.next();
             if (random.nextInt(3) > 0 && next != null) {
                 assertThat(live).as("seed %d", seed).doesNotContain(next);
                 live.add(next);

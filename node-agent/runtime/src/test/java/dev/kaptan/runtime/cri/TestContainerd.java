@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.NewestEngines;
@@ -32,7 +32,7 @@ final class TestContainerd implements AutoCloseable {
 
     private final Path directory;
     private final EmbeddedEngine engine;
-    private final Ipv4Cidr podRange;
+    private final IpPrefix podRange;
 
     private TestContainerd(UnaryOperator<EngineSettings> programs)
             throws IOException, InterruptedException {
@@ -119,7 +119,7 @@ final class TestContainerd implements AutoCloseable {
             @Override
             public String podCidr() {
                 int third = NODES.indexOf(node) << 8;
-                return Ipv4Cidr.subnet(podRange.first().plus(third), 24).toString();
+                return IpPrefix.bridgeSubnet(podRange.first().plus(third), 24).toString();
             }
 
             @Override

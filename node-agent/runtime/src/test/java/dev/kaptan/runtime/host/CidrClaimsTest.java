@@ -2,7 +2,7 @@ package dev.kaptan.runtime.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,20 +14,21 @@ import java.util.stream.Stream;
 
 class CidrClaimsTest {
 
-    private static final List<Ipv4Cidr> CANDIDATES =
+    private static final List<IpPrefix> CANDIDATES =
             ranges("10.244.0.0/16", "10.245.0.0/16", "10.246.0.0/16");
 
     @TempDir Path directory;
 
-    private static List<Ipv4Cidr> ranges(String... texts) {
-        return Stream.of(texts).map(Ipv4Cidr::parseSubnet).toList();
+    private static List<IpPrefix> ranges(String... texts) {
+        return Stream.of(texts).map(IpPrefix::parseSubnet).toList();
     }
 
     @Test
     void aRangeThatOverlapsAClaimOfAnotherSizeIsSkipped() throws Exception {
         var claims = new CidrClaims(directory.resolve("claims"));
         claims.tryClaim(
-                Ipv4Cidr.parse("10.244.0.0/15"), Files.createDirectory(directory.resolve("owner")));
+                IpPrefix.parseIpv4("10.244.0.0/15"),
+                Files.createDirectory(directory.resolve("owner")));
 
         assertThat(claims.claimFirst(CANDIDATES, directory)).hasToString("10.246.0.0/16");
     }

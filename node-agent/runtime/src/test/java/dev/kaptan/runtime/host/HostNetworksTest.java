@@ -3,7 +3,6 @@ package dev.kaptan.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +25,8 @@ class HostNetworksTest {
             String routes, String address, String pods, String services) {
         var host =
                 new HostNetworks(
-                        Stream.of(routes.split(" ")).map(Ipv4Cidr::parse).toList(),
-                        List.of(Ipv4Cidr.parse(address)));
+                        Stream.of(routes.split(" ")).map(IpPrefix::parseIpv4).toList(),
+                        List.of(IpPrefix.parseIpv4(address)));
 
         assertThat(host.usable(HostNetworks.POD_CANDIDATES).getFirst()).hasToString(pods);
         assertThat(host.usable(HostNetworks.SERVICE_CANDIDATES).getFirst()).hasToString(services);
@@ -38,7 +37,8 @@ class HostNetworksTest {
         var routes = Stream.of("::/0", "fd00::/8", "fd00:10:244:7::/64", "fd00:10:97::5/128");
         var host = new HostNetworks(List.of(), List.of(), routes.map(IpPrefix::parse).toList());
 
-        assertThat(host.conflict(Ipv4Cidr.parse("10.244.0.0/16"))).isEqualTo("fd00:10:244:7::/64");
+        assertThat(host.conflict(IpPrefix.parseIpv4("10.244.0.0/16")))
+                .isEqualTo("fd00:10:244:7::/64");
         assertThat(host.usable(HostNetworks.SERVICE_CANDIDATES).getFirst())
                 .hasToString("10.98.0.0/15");
     }

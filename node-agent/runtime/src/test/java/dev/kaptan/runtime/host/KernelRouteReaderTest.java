@@ -2,7 +2,7 @@ package dev.kaptan.runtime.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +19,6 @@ class KernelRouteReaderTest {
                 eth0\t0500A8C0\t00000000\t0005\t0\t0\t0\tFFFFFFFF\t0\t0\t0
                 """;
         assertThat(KernelRouteReader.parse(table.lines().toList()))
-                .containsExactly(Ipv4Cidr.parseSubnet("172.17.0.0/16"));
+                .containsExactly(IpPrefix.parseSubnet("172.17.0.0/16"));
     }
 }

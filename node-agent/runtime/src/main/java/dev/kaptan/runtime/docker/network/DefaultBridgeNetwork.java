@@ -3,8 +3,8 @@ package dev.kaptan.runtime.docker.network;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network;
 
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.PodCidrs;
 
@@ -23,7 +23,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     private static final String NAME = "bridge";
 
     private final DockerClient engine;
-    private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
+    private final AtomicReference<@Nullable IpPrefix> range = new AtomicReference<>();
     private final AtomicBoolean checked = new AtomicBoolean();
 
     public DefaultBridgeNetwork(DockerClient engine) {
@@ -40,7 +40,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
 
     @Override
     public NetworkAssignment reserve() {
-        Ipv4Cidr podCidr = range.get();
+        IpPrefix podCidr = range.get();
         if (podCidr == null) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.NETWORK, "the node has no pod CIDR yet");
@@ -52,7 +52,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
         return new NetworkAssignment(NAME, null, null);
     }
 
-    private void check(Ipv4Cidr podCidr) {
+    private void check(IpPrefix podCidr) {
         Network bridge = engine.inspectNetworkCmd().withNetworkId(NAME).exec();
         var subnets = DockerBridgeProvisioner.subnets(bridge);
         if (!subnets.contains(podCidr.toString())) {
@@ -74,7 +74,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void release(Ipv4Address address) {
+    public void release(IpAddress address) {
         // Nothing to do: Docker manages the addresses on its default bridge.
     }
 

@@ -5,8 +5,8 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network;
 
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.http.DockerErrorMessages;
 
@@ -103,7 +103,7 @@ public final class DockerBridgeProvisioner {
     }
 
     /** Returns the addresses of all containers on the network, regardless of owner. */
-    Set<Ipv4Address> addressesInUse(NetworkSettings.SharedNetwork network) {
+    Set<IpAddress> addressesInUse(NetworkSettings.SharedNetwork network) {
         Network found = find(network.name());
         if (found == null || found.getContainers() == null) {
             return Set.of();
@@ -111,7 +111,7 @@ public final class DockerBridgeProvisioner {
         return found.getContainers().values().stream()
                 .map(Network.ContainerNetworkConfig::getIpv4Address)
                 .filter(address -> address != null && !address.isEmpty())
-                .map(address -> Ipv4Address.parse(address.split("/", 2)[0]))
+                .map(address -> IpAddress.parseIpv4(address.split("/", 2)[0]))
                 .collect(Collectors.toSet());
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.address.PodCidrs;
 
 /** The Docker network of sandboxes without host networking. */
@@ -16,7 +16,7 @@ public interface DockerPodNetwork {
     void confirm(NetworkAssignment networkAssignment);
 
     /** Releases the address of a sandbox that was removed or never created. Idempotent. */
-    void release(Ipv4Address address);
+    void release(IpAddress address);
 
     /**
      * Makes the next sandbox start check that the network still exists. Called after a failed

@@ -1,7 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
 import dev.kaptan.helpers.net.IpAddress;
-import dev.kaptan.helpers.net.Ipv4Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,4 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param ipv6Address null unless the node is dual-stack
  */
 public record NetworkAssignment(
-        String networkName, @Nullable Ipv4Address address, @Nullable IpAddress ipv6Address) {}
+        String networkName, @Nullable IpAddress address, @Nullable IpAddress ipv6Address) {}

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.docker.network;
 
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
-import dev.kaptan.helpers.net.Ipv4Address;
-import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.AddressPool;
 import dev.kaptan.runtime.address.PodCidrs;
@@ -25,7 +25,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
 
     private final NetworkSettings.SharedNetwork settings;
     private final DockerBridgeProvisioner setup;
-    private final Supplier<Set<Ipv4Address>> taken;
+    private final Supplier<Set<IpAddress>> taken;
     private final AtomicReference<@Nullable PodCidrs> range = new AtomicReference<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
     private final AtomicBoolean ready = new AtomicBoolean();
@@ -38,7 +38,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     public SharedBridgeNetwork(
             NetworkSettings.SharedNetwork settings,
             DockerBridgeProvisioner setup,
-            Supplier<Set<Ipv4Address>> taken) {
+            Supplier<Set<IpAddress>> taken) {
         this.settings = settings;
         this.setup = setup;
         this.taken = taken;
@@ -74,15 +74,15 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         }
         var ipv4 = podCidr.requireIpv4();
         var ipv6 = podCidr.of(IpFamily.IPV6);
-        Ipv4Address address = allocate(ipv4);
+        IpAddress address = allocate(ipv4);
         // A sandbox has the same offset in each range, so one pool serves both families.
-        long offset = address.number() - ipv4.first().number();
+        long offset = address.intValue() - ipv4.first().intValue();
         return new NetworkAssignment(
                 settings.name(), address, ipv6 == null ? null : ipv6.at(offset));
     }
 
-    private Ipv4Address allocate(Ipv4Cidr podCidr) {
-        Ipv4Address address = tryAllocate(podCidr);
+    private IpAddress allocate(IpPrefix podCidr) {
+        IpAddress address = tryAllocate(podCidr);
         if (address == null) {
             refresh();
             address = tryAllocate(podCidr);
@@ -93,17 +93,17 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         return address;
     }
 
-    private @Nullable Ipv4Address tryAllocate(Ipv4Cidr podCidr) {
+    private @Nullable IpAddress tryAllocate(IpPrefix podCidr) {
         while (true) {
             AddressPool now = loaded(podCidr);
-            Ipv4Address address = now.next();
+            IpAddress address = now.next();
             if (address == null || pool.compareAndSet(now, now.reserved(address))) {
                 return address;
             }
         }
     }
 
-    private AddressPool loaded(Ipv4Cidr podCidr) {
+    private AddressPool loaded(IpPrefix podCidr) {
         AddressPool now = pool.get();
         if (now != null) {
             return now;
@@ -117,8 +117,8 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     /**
      * Returns the addresses of this node's sandboxes and of all other containers on the network.
      */
-    private Set<Ipv4Address> listed() {
-        Set<Ipv4Address> all = new HashSet<>(setup.addressesInUse(settings));
+    private Set<IpAddress> listed() {
+        Set<IpAddress> all = new HashSet<>(setup.addressesInUse(settings));
         all.addAll(taken.get());
         return all;
     }
@@ -126,21 +126,21 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     private void refresh() {
         AddressPool before = pool.get();
         if (before != null) {
-            Set<Ipv4Address> listed = listed();
+            Set<IpAddress> listed = listed();
             update(now -> now.refreshed(listed, before.sequence()));
         }
     }
 
     @Override
     public void confirm(NetworkAssignment networkAssignment) {
-        Ipv4Address address = networkAssignment.address();
+        IpAddress address = networkAssignment.address();
         if (address != null) {
             update(now -> now.confirmed(address));
         }
     }
 
     @Override
-    public void release(Ipv4Address address) {
+    public void release(IpAddress address) {
         update(now -> now.released(address));
     }
 
