@@ -308,7 +308,8 @@ class NodeAccessTest {
                         user.equals("admin") ? User.of(user) : User.of(user, "system:nodes"),
                         false,
                         Json.object(),
-                        new WriteSideEffects());
+                        new WriteSideEffects(),
+                        null);
         try {
             new NodeRestriction(registry.current()).validate(request);
             return "allowed";

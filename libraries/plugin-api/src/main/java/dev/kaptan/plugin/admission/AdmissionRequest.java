@@ -68,6 +68,19 @@ public interface AdmissionRequest {
     /** Returns the request's options, such as {@code CreateOptions}, which must not be modified. */
     ObjectNode options();
 
+    /**
+     * Returns a lister of a built-in or custom resource.
+     *
+     * <pre>{@code
+     * var namespace = request.lister("", "v1", "namespaces").get(request.namespace());
+     * }</pre>
+     *
+     * @param group empty for the core group
+     * @param resource the lower-case plural, such as {@code deployments}
+     * @throws IllegalArgumentException if the server does not store that resource
+     */
+    ObjectLister lister(String group, String version, String resource);
+
     /** Adds a Warning header to the response, which kubectl prints. */
     void warn(String message);
 

@@ -1,21 +1,26 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ObjectLister;
 import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.Objects;
+
 /**
  * The server's side of an {@link AdmissionRequest}, with what some built-in plugins need beyond the
  * public interface: the served resource, reservations and the reinvocation state.
  *
  * @param effects the side effects of this attempt
+ * @param listed what {@link #lister} reads; null for built-in plugins, which have the registry
  */
 public record AdmissionAttributes(
         Operation operation,
@@ -28,7 +33,8 @@ public record AdmissionAttributes(
         User user,
         boolean dryRun,
         ObjectNode options,
-        WriteSideEffects effects)
+        WriteSideEffects effects,
+        @Nullable ServedResources listed)
         implements AdmissionRequest {
 
     /** Returns the attributes behind the view that a plugin gets. */
@@ -40,6 +46,17 @@ public record AdmissionAttributes(
     public GroupVersionResource resource() {
         var kind = served.kind();
         return new GroupVersionResource(kind.group(), kind.version(), kind.plural());
+    }
+
+    @Override
+    public ObjectLister lister(String group, String version, String resource) {
+        var found = Objects.requireNonNull(listed).find(group, version, resource);
+        if (found == null || found.kind().storagePath().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the server stores no resource \"%s\" in the group \"%s\" and the version \"%s\""
+                            .formatted(resource, group, version));
+        }
+        return new ServedObjectLister(found);
     }
 
     @Override
@@ -77,23 +94,25 @@ public record AdmissionAttributes(
 
     /** Returns a copy with other new and old objects, such as their Scale representations. */
     public AdmissionAttributes withObjects(ObjectNode shown, ObjectNode shownOld) {
-        return with(shown, shownOld, options, effects);
+        return with(shown, shownOld, options, effects, listed);
     }
 
     /** Returns a copy that shares nothing mutable, for a call that may outlive the request. */
-    public AdmissionAttributes detached() {
+    public AdmissionAttributes detached(ServedResources resources) {
         return with(
                 object == null ? null : object.deepCopy(),
                 oldObject == null ? null : oldObject.deepCopy(),
                 options.deepCopy(),
-                new WriteSideEffects());
+                new WriteSideEffects(),
+                resources);
     }
 
     private AdmissionAttributes with(
             @Nullable ObjectNode after,
             @Nullable ObjectNode before,
             ObjectNode newOptions,
-            WriteSideEffects newEffects) {
+            WriteSideEffects newEffects,
+            @Nullable ServedResources resources) {
         return new AdmissionAttributes(
                 operation,
                 served,
@@ -105,7 +124,8 @@ public record AdmissionAttributes(
                 user,
                 dryRun,
                 newOptions,
-                newEffects);
+                newEffects,
+                resources);
     }
 
     /** Returns a Forbidden error, which uses the generateName if the object has no name yet. */

@@ -48,6 +48,10 @@ public final class AdmissionMatchContext {
         return request;
     }
 
+    public ServedResources resources() {
+        return resources;
+    }
+
     /** Returns the equivalent versions of the resource, including those in other groups. */
     List<ServedResource> equivalents() {
         return resources.equivalents(request.served());

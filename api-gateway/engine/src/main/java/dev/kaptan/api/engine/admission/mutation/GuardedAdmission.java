@@ -15,10 +15,15 @@ import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.service.concurrent.PluginGuard;
 import dev.kaptan.service.concurrent.PluginGuard.PluginException;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +36,9 @@ import java.util.stream.Stream;
  */
 public final class GuardedAdmission implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {
 
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedAdmission.class);
+
+    private final AtomicBoolean reportedChange = new AtomicBoolean();
     private final AdmissionPlugin plugin;
     private final String name;
     private final Set<Operation> operations;
@@ -108,14 +116,22 @@ public final class GuardedAdmission implements MutatingAdmissionPlugin, Validati
     @Override
     public void validate(AdmissionRequest view) {
         if (plugin instanceof ValidatingAdmissionPlugin validating) {
-            call(AdmissionAttributes.of(view), validating::validate);
+            var request = AdmissionAttributes.of(view);
+            var copy = call(request, validating::validate);
+            if (!Objects.equals(copy.object(), request.object())
+                    && !reportedChange.getAndSet(true)) {
+                LOG.warn(
+                        "The plugin {} has changed an object while validating it, which has no"
+                                + " effect: use a MutatingAdmissionPlugin",
+                        name);
+            }
         }
     }
 
     /** Returns the copy after the call. Calls that hang for one object do not affect others. */
     private AdmissionAttributes call(
             AdmissionAttributes request, Consumer<AdmissionRequest> method) {
-        var copy = request.detached();
+        var copy = request.detached(contexts.apply(request).resources());
         try {
             guard.call(
                     scope(request),

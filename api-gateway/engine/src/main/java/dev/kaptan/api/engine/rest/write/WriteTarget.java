@@ -142,7 +142,8 @@ public record WriteTarget(
                 user,
                 isDryRun,
                 optionsJson,
-                effects);
+                effects,
+                null);
     }
 
     public ApiException notFound() {
