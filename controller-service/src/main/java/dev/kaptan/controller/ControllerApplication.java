@@ -1,6 +1,7 @@
 package dev.kaptan.controller;
 
 import dev.kaptan.client.boot.SpringApplicationFactory;
+import dev.kaptan.plugin.Plugin;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
 import dev.kaptan.service.boot.AddedAutoConfigurations;
@@ -23,7 +24,8 @@ public final class ControllerApplication {
     public static ConfigurableApplicationContext start(String... args) {
         return AddedAutoConfigurations.addTo(
                         SpringApplicationFactory.application(
-                                ControllerConfiguration.class, "controller", PORT))
+                                ControllerConfiguration.class, "controller", PORT),
+                        Plugin.class)
                 .run(args);
     }
 

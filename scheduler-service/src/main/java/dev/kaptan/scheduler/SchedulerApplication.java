@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler;
 
 import dev.kaptan.client.boot.SpringApplicationFactory;
+import dev.kaptan.plugin.Plugin;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
@@ -36,6 +37,7 @@ public final class SchedulerApplication {
     private static SpringApplication application() {
         return AddedAutoConfigurations.addTo(
                 SpringApplicationFactory.application(
-                        SchedulerConfiguration.class, "scheduler", PORT));
+                        SchedulerConfiguration.class, "scheduler", PORT),
+                Plugin.class);
     }
 }

@@ -98,7 +98,7 @@ public class GatewayApplication {
 
     /** Starts the gateway in this JVM. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... args) {
-        return AddedAutoConfigurations.addTo(application()).run(args);
+        return application().run(args);
     }
 
     static SpringApplication application() {
@@ -106,7 +106,7 @@ public class GatewayApplication {
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setRegisterShutdownHook(false);
         application.setDefaultProperties(Map.of("spring.config.name", "kaptan-gateway"));
-        return application;
+        return AddedAutoConfigurations.addTo(application, Plugin.class);
     }
 
     public static void main(String[] args) {

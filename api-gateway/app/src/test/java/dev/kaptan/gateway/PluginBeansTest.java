@@ -1,8 +1,14 @@
 package dev.kaptan.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.plugin.Plugin;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
@@ -13,7 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 
 /** The gateway collects the plugin beans of a user's configuration class. */
 class PluginBeansTest {
@@ -76,5 +89,48 @@ class PluginBeansTest {
                                     .statusCode())
                     .isEqualTo(401);
         }
+    }
+
+    /** Listed only as a service, as for {@code kaptan up --plugins}. */
+    public static final class RejectAll implements ValidatingAdmissionPlugin {
+        @Override
+        public void validate(AdmissionRequest request) {
+            throw request.forbidden("closed by a service");
+        }
+    }
+
+    @Test
+    void anAddedJarIsEnforcedOrStopsTheStart(@TempDir Path folder) throws Exception {
+        var jar = folder.resolve("added.jar");
+        try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new JarEntry("META-INF/services/" + Plugin.class.getName()));
+            out.write(RejectAll.class.getName().getBytes(UTF_8));
+        }
+        var thread = Thread.currentThread();
+        var own = thread.getContextClassLoader();
+        try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, own)) {
+            thread.setContextClassLoader(loader);
+            try (var gateway =
+                    TestGateway.start(folder, ApiServer::start, "--kaptan.added-jars=" + jar)) {
+                var create =
+                        gateway.request(NAMESPACES + "default/configmaps")
+                                .header("Content-Type", "application/json")
+                                .POST(BodyPublishers.ofString("{\"metadata\": {\"name\": \"a\"}}"));
+                assertThat(gateway.admin().send(create.build(), BodyHandlers.ofString()).body())
+                        .contains("closed by a service");
+            }
+        } finally {
+            thread.setContextClassLoader(own);
+        }
+
+        var damaged = Files.writeString(folder.resolve("damaged.jar"), "truncated");
+        assertThatThrownBy(() ->
+                        TestGateway.start(
+                                Files.createDirectory(folder.resolve("second")),
+                                ApiServer::start,
+                                "--kaptan.added-jars=" + damaged))
+                .satisfies(failure ->
+                        assertThat(StartupFailureDescriber.describe(failure))
+                                .startsWith(damaged + " is not a jar"));
     }
 }

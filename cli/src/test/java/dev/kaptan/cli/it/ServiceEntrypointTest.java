@@ -40,6 +40,8 @@ class ServiceEntrypointTest {
                         .orThrow();
 
         assertThat(arguments.strip())
-                .endsWith("-cp %s:%s Main".formatted(trained, lib.resolve("a-plugin.jar")));
+                .endsWith(
+                        "-cp %s:%s -Dkaptan.added-jars=%2$s Main"
+                                .formatted(trained, lib.resolve("a-plugin.jar")));
     }
 }

@@ -3,18 +3,16 @@ package dev.kaptan.standalone.config;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.NativeImage;
+import dev.kaptan.service.boot.PluginJars;
 import dev.kaptan.standalone.platform.FileErrors;
 
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
-import java.util.jar.JarFile;
-import java.util.zip.ZipException;
+import java.util.List;
 
 /** Loads the plugins of {@code kaptan up --plugins DIR}. */
 final class PluginDirectory {
@@ -33,16 +31,14 @@ final class PluginDirectory {
                     "the native executable cannot load plugins: run this cluster with the Java"
                             + " archive, or use --plugins none");
         }
-        var loader = new URLClassLoader("plugins", jars(directory), Plugin.class.getClassLoader());
-        var plugins = new ArrayList<Plugin>();
-        try {
-            ServiceLoader.load(Plugin.class, loader).forEach(plugins::add);
-        } catch (ServiceConfigurationError | LinkageError e) {
-            var cause = e.getCause() == null ? "" : ": " + e.getCause();
-            throw new IllegalArgumentException(
-                    "cannot load a plugin from %s: %s%s"
-                            .formatted(directory, e.getMessage(), cause));
-        }
+        var jars = jars(directory);
+        PluginJars.requireUsable(jars, Plugin.class, false, false);
+        var loader =
+                new URLClassLoader(
+                        "plugins",
+                        jars.stream().map(PluginDirectory::url).toArray(URL[]::new),
+                        Plugin.class.getClassLoader());
+        var plugins = PluginJars.load(Plugin.class, loader);
         if (plugins.isEmpty()) {
             throw new IllegalArgumentException(
                     "no jar in %s lists a plugin in META-INF/services/%s: add one, or use --plugins none"
@@ -51,26 +47,19 @@ final class PluginDirectory {
         return Plugins.of(plugins);
     }
 
-    private static URL[] jars(Path directory) {
-        var jars = new ArrayList<URL>();
+    private static List<Path> jars(Path directory) {
         try (var files = Files.list(directory)) {
-            for (var file :
-                    files.filter(each -> each.toString().endsWith(".jar")).sorted().toList()) {
-                requireJar(file);
-                jars.add(file.toUri().toURL());
-            }
+            return files.filter(each -> each.toString().endsWith(".jar")).sorted().toList();
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read --plugins: " + FileErrors.message(e));
         }
-        return jars.toArray(URL[]::new);
     }
 
-    /** A class loader skips a damaged jar silently, which would turn an admission rule off. */
-    private static void requireJar(Path file) throws IOException {
+    private static URL url(Path jar) {
         try {
-            new JarFile(file.toFile()).close();
-        } catch (ZipException e) {
-            throw new IOException(file + " is not a jar: " + e.getMessage(), e);
+            return jar.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 }

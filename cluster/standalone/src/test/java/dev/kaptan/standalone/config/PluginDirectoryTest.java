@@ -73,4 +73,16 @@ class PluginDirectoryTest {
         Files.writeString(directory.resolve("b.jar"), "truncated");
         assertRejected("b.jar is not a jar");
     }
+
+    @Test
+    void aJarThatHasAPluginButListsNoneIsNamed() throws IOException {
+        var name = Working.class.getName().replace('.', '/') + ".class";
+        try (var jar = new JarOutputStream(Files.newOutputStream(directory.resolve("a.jar")));
+                var code = Working.class.getResourceAsStream("/" + name)) {
+            jar.putNextEntry(new JarEntry(name));
+            code.transferTo(jar);
+        }
+
+        assertRejected("a.jar uses the plugin API, but lists no plugin");
+    }
 }
