@@ -71,7 +71,7 @@ class StartupFailureTest {
     void reportsAFileThatIsNotACertificate() {
         properties.put("tls.certificate", properties.get("tls.key"));
         assertThat(failure())
-                .isEqualTo("cannot read the certificates in " + properties.get("tls.key"));
+                .startsWith("cannot read the certificates in " + properties.get("tls.key") + ": ");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.oidc;
 
+import dev.kaptan.helpers.PemBlock;
+
 import static dev.kaptan.gateway.config.StrictConfigReader.object;
 import static dev.kaptan.gateway.config.StrictConfigReader.objects;
 import static dev.kaptan.gateway.config.StrictConfigReader.require;
@@ -92,14 +94,14 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 audiences.size() == 1
                         || Json.text(issuer, "audienceMatchPolicy").equals("MatchAny"),
                 at + "audienceMatchPolicy: must be MatchAny for multiple audiences");
-        return new OidcIssuer(
-                url,
+        var authorities = Json.text(issuer, "certificateAuthority");
+ require(authorities.isBlank() || PemBlock.parseAll(authorities).stream().anyMatch(block -> block.certificate() != null), at + "certificateAuthority: must be certificates in PEM format");
+ return new OidcIssuer(url,
                 URI.create(
                         discovery.isEmpty()
                                 ? url.replaceFirst("/$", "") + DISCOVERY
                                 : requireHttps(discovery, at + "discoveryURL")),
-                Json.text(issuer, "certificateAuthority"),
-                audiences,
+                authorities, audiences,
                 OidcIssuer.ALGORITHMS,
                 rules(jwt, field));
     }

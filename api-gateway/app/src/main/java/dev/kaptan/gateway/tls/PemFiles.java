@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.tls;
 
+import dev.kaptan.service.RootCause;
+
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -97,7 +99,7 @@ public final class PemFiles {
             }
             return found;
         } catch (IOException | IllegalStateException e) {
-            throw new IllegalArgumentException("cannot read the certificates in " + file, e);
+            throw unreadable("cannot read the certificates in " + file, e);
         }
     }
 
@@ -110,8 +112,13 @@ public final class PemFiles {
             }
             return found;
         } catch (IllegalStateException e) {
-            throw new IllegalArgumentException("the certificates cannot be read", e);
+            throw unreadable("the certificates cannot be read", e);
         }
+    }
+
+    /** The message ends with that of the root cause, so that a failed start shows all of it. */
+    private static IllegalArgumentException unreadable(String what, Exception cause) {
+        return new IllegalArgumentException(what + ": " + RootCause.message(cause), cause);
     }
 
     public static PrivateKey privateKey(Path file) {
@@ -122,7 +129,7 @@ public final class PemFiles {
             }
             return found;
         } catch (IOException | IllegalStateException e) {
-            throw new IllegalArgumentException("cannot read the private key in " + file, e);
+            throw unreadable("cannot read the private key in " + file, e);
         }
     }
 
