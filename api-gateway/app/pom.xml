@@ -70,7 +70,6 @@
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-ui</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -11,9 +11,18 @@
   </parent>
   <artifactId>kaptan-ui</artifactId>
   <name>Kaptan :: ui</name>
-  <description>Static files of the web UI and of Swagger UI, which the API gateway serves</description>
+  <description>The web UI and Swagger UI: their files, and the filters that serve them</description>
+
+  <properties>
+    <!-- The Spring Boot starter loads this module in Java 21 projects. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-engine</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>swagger-ui</artifactId>

@@ -14,7 +14,13 @@ async () => {
       }
     }
   }
-  for (const { operationId, summary, action, parameters, requestBody } of operations) {
+  for (const { operationId, summary, action, parameters, requestBody, responses, tags } of operations) {
+    if (Boolean(action) === (tags[0] === "Discovery")) {
+      problems.push(`${operationId} is listed under ${tags}`);
+    }
+    if ([401, 403, ...(["post", "put", "patch"].includes(action) ? [409, 422] : [])].some(code => !responses[code]?.description.includes("Status"))) {
+      problems.push(`${operationId} lacks an error`);
+    }
     if (!summary) {
       problems.push(`${operationId} has no summary`);
     }

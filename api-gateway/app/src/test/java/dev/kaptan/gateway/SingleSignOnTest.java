@@ -231,12 +231,12 @@ class SingleSignOnTest {
         assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
         HeadlessBrowser.uninterrupted(() -> {
             try (var browser = new HeadlessBrowser(folder)) {
-                var page = first.uri("/swagger-ui/?api=apis/policy/v1#/policy_v1");
+                var page = first.uri("/swagger-ui/?api=apis/policy/v1#/PodDisruptionBudget");
                 browser.open(first.uri("/ui/?code=c&state=forged"));
                 browser.awaitText(".sign-in [role=alert]", NOT_STARTED);
                 browser.open(page);
                 browser.click("#single-sign-on");
-                browser.awaitText("#message", "Signed in.");
+                browser.awaitText("#user", "#ann");
                 assertThat(browser.evaluate("location.href")).isEqualTo(page.toString());
 
                 var renewed = provider.issue(Map.of("jti", "renewed"));

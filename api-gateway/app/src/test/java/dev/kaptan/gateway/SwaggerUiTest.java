@@ -56,24 +56,26 @@ class SwaggerUiTest {
     @Test
     void aUserAuthenticatesAndListsNamespacesInSwaggerUi() throws Exception {
         inBrowser(browser -> {
-            browser.open(gateway.uri("/swagger-ui/#/core_v1/listCoreV1Namespace"));
-            browser.awaitText("#message", "Sign in with a bearer token");
+            browser.open(gateway.uri("/swagger-ui/#/Namespace/listCoreV1Namespace"));
+            browser.awaitText("#welcome", "Sign in, choose a kind");
             browser.type("#token", "wrong");
             browser.click("#sign-in button");
             browser.awaitText("#message", "401: Unauthorized");
             browser.type("#token", "root-token");
             browser.click("#sign-in button");
-            browser.awaitText("#message", "Signed in.");
+            browser.awaitText("#user", "root");
             browser.awaitText(
                     ".opblock.is-open .opblock-summary-description", "objects of kind Namespace");
             browser.click(".opblock.is-open .execute");
             browser.awaitText(".live-responses-table", "kube-node-lease");
             browser.awaitValue("document.getElementById('single-sign-on').hidden", "true");
 
-            browser.click("#documents option[value^='/openapi/v3/apis/batch/v1']");
-            browser.awaitText("#swagger-ui", "Create a CronJob");
+            browser.awaitText(".opblock.is-open", "The user lacks the permission");
+            browser.click("#documents a[data-api='apis/policy/v1']");
+            browser.click(".opblock-tag[data-tag=PodDisruptionBudget]");
+            browser.awaitText("#swagger-ui", "Create a PodDisruptionBudget");
             browser.click("#sign-out");
-            browser.awaitText("#message", "Sign in with a bearer token");
+            browser.awaitText("#welcome", "Sign in, choose a kind");
         });
     }
 
@@ -155,10 +157,7 @@ class SwaggerUiTest {
     private static void openDeployment(HeadlessBrowser browser, String verb) throws Exception {
         browser.open(gateway.uri("/swagger-ui/page.css"));
         browser.open(
-                gateway.uri(
-                        "/swagger-ui/?api=apis/apps/v1#/apps_v1/"
-                                + verb
-                                + "AppsV1NamespacedDeployment"));
+                gateway.uri("/swagger-ui/#/Deployment/" + verb + "AppsV1NamespacedDeployment"));
         browser.awaitValue("Boolean(" + BODY + ")", "true");
         // Execute does nothing while a required parameter is empty.
         browser.awaitValue(
@@ -177,7 +176,7 @@ class SwaggerUiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "page.js", "page.css", "swagger-ui-bundle.js", "favicon.png"})
+    @ValueSource(strings = {"", "page.js", "page.css", "swagger-ui-bundle.js"})
     void staticFilesArePublic(String file) throws Exception {
         var client = gateway.withoutCertificate();
         var path = "/swagger-ui/" + file;

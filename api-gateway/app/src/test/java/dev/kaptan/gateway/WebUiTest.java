@@ -117,13 +117,13 @@ class WebUiTest {
         cluster.visit((browser, attempt) -> {
             browser.open(cluster.loginLink());
             browser.click("a[href='/swagger-ui/']");
-            browser.awaitText("#swagger-ui", "/api/v1/namespaces");
+            browser.awaitText("#swagger-ui", "Deployment");
             assertThat(browser.evaluate("document.cookie")).isEmpty();
             browser.click("a[href='/ui/']");
             browser.click(".top button:last-of-type");
             browser.awaitText(".sign-in", "Token");
             browser.open(gateway.uri("/swagger-ui/"));
-            browser.awaitText("#message", "Sign in with a bearer token");
+            browser.awaitText("#welcome", "Sign in, choose a kind");
             browser.click("a[href='/ui/']");
             browser.awaitText(".sign-in", "Token");
         });
@@ -133,7 +133,7 @@ class WebUiTest {
     void aLoginCodeAlsoOpensSwaggerUi() throws Exception {
         cluster.visit((browser, attempt) -> {
             browser.open(gateway.uri("/swagger-ui/#code=" + cluster.newCode()));
-            browser.awaitText("#swagger-ui", "/api/v1/namespaces");
+            browser.awaitText("#swagger-ui", "Deployment");
             assertThat(browser.evaluate("location.href")).doesNotContain("code=");
             browser.click("a[href='/ui/']");
             browser.awaitText(".overview", "Overview");

@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 
 /**
  * Serves the public endpoints of single sign-on, which the UIs' {@code token.js} calls. GET {@code
- * /ui/oauth2/provider} returns {@code {"issuer": URL}}, or {@code {}} if there is no single
- * sign-on. The others are those of {@link LoginServlet}, which is loaded with the first of their
- * requests.
+ * /ui/oauth2/provider} returns {@code {"issuer": URL, "name": NAME}}, or {@code {}} if there is no
+ * single sign-on. The others are those of {@link LoginServlet}, which is loaded with the first of
+ * their requests.
  */
 public final class LoginFilter implements RequestFilter {
 
@@ -60,7 +60,11 @@ public final class LoginFilter implements RequestFilter {
             var issuer = issuer();
             var body =
                     Json.bytes(
-                            issuer == null ? Json.object() : Json.object().put("issuer", issuer));
+                            issuer == null
+                                    ? Json.object()
+                                    : Json.object()
+                                            .put("issuer", issuer)
+                                            .put("name", properties.providerName()));
             DocumentResponseWriter.write(
                     new ApiResponse.Document(
                             200,

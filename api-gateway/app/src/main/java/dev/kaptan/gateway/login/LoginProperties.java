@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param enabled whether the UIs offer it, if a provider is trusted
  * @param issuerUrl the provider; defaults to the first trusted one
+ * @param providerName the name on the sign-in button; defaults to the provider's host
  * @param clientId the OAuth 2.0 client; defaults to the provider's first audience
  * @param clientSecret its secret; absent for a public client
  * @param scopes the scopes to request. Some providers issue a refresh token only for {@code
@@ -19,6 +20,7 @@ import java.util.List;
 public record LoginProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String issuerUrl,
+        @Nullable String providerName,
         @Nullable String clientId,
         @Nullable String clientSecret,
         @DefaultValue({"openid", "profile", "email"}) List<String> scopes) {

@@ -1,13 +1,60 @@
-// Adds summaries and examples to an OpenAPI v3 document. The server's documents stay equal to upstream's.
+// Groups the operations of an OpenAPI v3 document by kind, and adds summaries, examples and errors. The server's documents stay equal to upstream's.
 import { DELETE_OPTIONS, NAME, OBJECTS, patches, READ_BEFORE_REPLACE } from "./examples.js";
 
 const METHODS = ["get", "put", "post", "delete", "options", "head", "patch"];
+const ACTION = "x-kubernetes-action";
 const KIND = "x-kubernetes-group-version-kind";
 
 /** Server-side apply requires a field manager. */
 const PARAMETERS = { name: NAME, namespace: "default", fieldManager: "swagger-ui" };
 
 const READ_FIRST = "Read the object first, change it, and send all of it. A patch is often easier.";
+
+/** The kinds of the first page, in its order. */
+const COMMON_KINDS = [
+  "Deployment", "Pod", "Service", "Ingress", "ConfigMap", "Secret", "Namespace", "PersistentVolumeClaim", "StatefulSet", "DaemonSet", "Job", "CronJob",
+  "HorizontalPodAutoscaler", "NetworkPolicy", "ServiceAccount", "Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding", "Node", "Event",
+];
+
+export const COMMON_APIS = ["api/v1", "apis/apps/v1", "apis/batch/v1", "apis/autoscaling/v2", "apis/networking.k8s.io/v1", "apis/rbac.authorization.k8s.io/v1"];
+
+const INTRODUCTION = "Open a kind, then an operation, and press **Execute**. The examples create and change objects named `example` in the namespace `default`.";
+
+const ACTIONS = ["list", "post", "get", "patch", "put", "delete", "deletecollection"];
+
+/** Each error with its reason, its meaning, and the actions that can have it; all if there are none. */
+const ERRORS = [
+  [401, "Unauthorized", "The token is invalid or has expired."],
+  [403, "Forbidden", "The user lacks the permission, or an admission rule or a quota rejects the request."],
+  [404, "NotFound", "The object or its namespace does not exist.", ["post", "get", "patch", "put", "delete"]],
+  [409, "AlreadyExists", "An object of that name exists.", ["post"]],
+  [409, "Conflict", "The object has changed since it was read, or another field manager owns a field. Read it again.", ["patch", "put", "delete"]],
+  [422, "Invalid", "The object fails validation. `details.causes` names each field.", ["post", "patch", "put"]],
+];
+
+const addErrors = operation => {
+  for (const [code, reason, meaning] of ERRORS.filter(([, , , actions]) => !actions || actions.includes(operation[ACTION]))) {
+    (operation.responses ??= {})[code] = { description: `A Status with the reason **${reason}**. ${meaning}` };
+  }
+};
+
+const RESOURCE_PATH = /^\/(?:api|apis\/[^/]+)\/[^/]+\/(?<watch>watch\/)?(?:namespaces\/\{namespace}\/)?(?<resource>[^/]+)(?:\/\{name}(?<subresource>\/.+)?)?$/;
+
+const operationsOf = document => Object.entries(document.paths ?? {}).flatMap(([path, item]) => METHODS.filter(method => item[method]).map(method => ({ path, method, operation: item[method], ...RESOURCE_PATH.exec(path)?.groups })));
+
+/** A subresource belongs to the kind of its resource, although its body may have another. */
+const groupByKind = document => {
+  const operations = operationsOf(document);
+  const own = operations.filter(each => each.resource && !each.subresource && each.operation[KIND]);
+  const kinds = new Map(own.map(({ resource, operation }) => [resource, operation[KIND]]));
+  for (const { path, operation, resource, subresource, watch } of operations) {
+    const allNamespaces = !path.includes("{namespace}") && operations.some(each => each.resource === resource && each.path.includes("{namespace}"));
+    operation.tags = [kinds.get(resource)?.kind ?? "Discovery"];
+    operation["x-order"] = watch ? 400 : subresource ? 200 : allNamespaces ? 100 : ACTIONS.indexOf(operation[ACTION]);
+    operation.deprecated ||= Boolean(watch);
+  }
+  document.tags = [...kinds.values()].map(({ group, version, kind }) => ({ name: kind, description: group ? `${group}/${version}` : version })).sort((a, b) => a.name.localeCompare(b.name));
+};
 
 /** Without an example, Swagger UI would fill every field of a kind with "string". */
 const exampleOf = ({ group, version, kind }) => {
@@ -41,14 +88,15 @@ const describe = (method, operation, shared) => {
   delete operation.description;
   const parameters = [...shared, ...(operation.parameters ?? [])];
   // One click must not delete all objects of a namespace.
-  operation.parameters = operation["x-kubernetes-action"] === "deletecollection" ? parameters : prefill(parameters);
+  operation.parameters = operation[ACTION] === "deletecollection" ? parameters : prefill(parameters);
   if (operation.requestBody && operation[KIND]) {
     operation.requestBody.content = addBodies(method, operation);
   }
+  addErrors(operation);
 };
 
 /** Changes the document, and returns it. */
-export const withExamples = document => {
+export const withExamples = (document, title) => {
   for (const item of Object.values(document.paths ?? {})) {
     METHODS.filter(method => item[method]).forEach(method => describe(method, item[method], item.parameters ?? []));
     delete item.parameters;
@@ -59,5 +107,25 @@ export const withExamples = document => {
       schema.example = exampleOf(schema[KIND][0]).object;
     }
   }
+  groupByKind(document);
+  document.info = { ...document.info, title, description: INTRODUCTION };
   return document;
+};
+
+/** Merges documents of `withExamples`, without the rarer kinds, deprecated watch paths and proxies. */
+export const commonKinds = documents => {
+  const paths = {};
+  for (const { path, method, operation, subresource } of documents.flatMap(operationsOf)) {
+    if (COMMON_KINDS.includes(operation.tags[0]) && !operation.deprecated && operation[ACTION] !== "connect" && subresource !== "/status") {
+      (paths[path] ??= {})[method] = operation;
+    }
+  }
+  const tags = documents.flatMap(each => each.tags);
+  return {
+    ...documents[0],
+    info: { ...documents[0].info, title: "Common kinds", description: `${INTRODUCTION} The sidebar has all other kinds, including custom resources.` },
+    tags: COMMON_KINDS.flatMap(kind => tags.find(tag => tag.name === kind) ?? []),
+    paths,
+    components: { ...documents[0].components, schemas: Object.assign({}, ...documents.map(each => each.components?.schemas)) },
+  };
 };

@@ -1,5 +1,7 @@
 import { logOut, providerName, startLogin, token } from "../ui/token.js";
-import { withExamples } from "./document.js";
+import { COMMON_APIS, commonKinds, withExamples } from "./document.js";
+
+const COMMON = "Common kinds";
 
 let swaggerUi;
 
@@ -39,29 +41,40 @@ const hideAuthorizeButtons = () => ({
   },
 });
 
-/** Forgets a token that the server rejects. */
-const load = async url => {
-  const response = await fetch(url, { headers: await credentials() });
+/** Forgets a token that the server rejects. Without a token, a rejection has no message, because the first page says what to do. */
+const load = async (url, options = {}) => {
+  const response = await fetch(url, { ...options, headers: { ...options.headers, ...(await credentials()) } });
   const body = await response.json();
   if (response.ok) {
     return body;
   }
-  const message = token.get()
-    ? (token.failure() ?? `${response.status}: ${body.message}`)
-    : "Sign in with a bearer token, or open the link that kaptan ui prints and click Swagger UI.";
+  const message = token.get() ? (token.failure() ?? `${response.status}: ${body.message}`) : "";
   if (response.status === 401) {
     token.set(null);
   }
   throw new Error(message);
 };
 
+/** The URL of each OpenAPI document, by its API such as `apis/apps/v1`. */
+let urls = {};
+
+const selectedApi = () => {
+  const api = new URLSearchParams(location.search).get("api");
+  return api in urls ? api : COMMON;
+};
+
+const loadDocument = async api =>
+  api === COMMON
+    ? commonKinds(await Promise.all(COMMON_APIS.filter(each => each in urls).map(loadDocument)))
+    : withExamples(await load(urls[api]), api);
+
 const show = async () => {
-  const { value: url, selectedOptions: [{ text: api }] } = element("documents");
-  const spec = withExamples(await load(url));
-  if (element("documents").value !== url) {
+  const api = selectedApi();
+  element("documents").querySelectorAll("a").forEach(link => (link.dataset.api === api ? link.setAttribute("aria-current", "page") : link.removeAttribute("aria-current")));
+  const spec = await loadDocument(api);
+  if (selectedApi() !== api) {
     return;
   }
-  history.replaceState(null, "", `?api=${api}${location.hash}`);
   if (swaggerUi) {
     swaggerUi.specActions.updateSpec(JSON.stringify(spec));
     return;
@@ -76,22 +89,50 @@ const show = async () => {
     showMutatedRequest: false,
     deepLinking: true,
     tryItOutEnabled: true,
-    docExpansion: "list",
+    docExpansion: "none",
+    operationsSorter: (a, b) => a.getIn(["operation", "x-order"]) - b.getIn(["operation", "x-order"]),
     defaultModelsExpandDepth: -1,
     filter: true,
     validatorUrl: null,
   });
 };
 
-/** Lists the OpenAPI documents, and shows the one that `?api=` names, or else the core API. */
+const linkTo = api => {
+  const name = api.replace(/^apis\//, "").replace(/^api\//, "core/").replace(".k8s.io/", "/");
+  const link = Object.assign(document.createElement("a"), { textContent: name, title: api, href: api === COMMON ? "./" : `?api=${api}` });
+  link.dataset.api = api;
+  link.addEventListener("click", event => {
+    event.preventDefault();
+    history.pushState(null, "", link.href);
+    element("swagger-ui").scrollTo(0, 0);
+    show().catch(showError);
+  });
+  return link;
+};
+
+/** Lists the OpenAPI documents, and shows the one that `?api=` names, or else the common kinds. */
 const listDocuments = async () => {
   const { paths } = await load("/openapi/v3");
-  const options = Object.keys(paths).sort().map(path => new Option(path, paths[path].serverRelativeURL));
-  const named = name => options.find(option => option.text === name);
-  element("documents").replaceChildren(...options);
-  (named(new URLSearchParams(location.search).get("api")) ?? named("api/v1") ?? options[0]).selected = true;
-  element("document-picker").hidden = false;
+  urls = Object.fromEntries(Object.entries(paths).map(([api, { serverRelativeURL }]) => [api, serverRelativeURL]));
+  const groups = Object.assign(document.createElement("details"), { open: true });
+  groups.append(Object.assign(document.createElement("summary"), { textContent: "API groups" }), ...Object.keys(urls).sort().map(linkTo));
+  element("documents").replaceChildren(linkTo(COMMON), groups);
+  showSignedIn(true);
   await show();
+};
+
+const showSignedIn = signedIn => {
+  element("welcome").hidden = signedIn;
+  element("documents").hidden = element("swagger-ui").hidden = !signedIn;
+  element("sign-out").hidden = !token.get();
+};
+
+/** A server with public documents lets anonymous users in, who may not create this review. */
+const showUser = async () => {
+  const body = JSON.stringify({ apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" });
+  const review = await load("/apis/authentication.k8s.io/v1/selfsubjectreviews", { method: "POST", headers: { "Content-Type": "application/json" }, body }).catch(() => null);
+  const { username = "", groups = [] } = review?.status.userInfo ?? {};
+  Object.assign(element("user"), { textContent: username, title: groups.join(", ") });
 };
 
 /** Exchanges the single-use code of a sign-in link for a token. */
@@ -114,14 +155,22 @@ const signIn = async () => {
       await redeemCode(code);
     }
     await listDocuments();
-    showMessage(token.get() ? "Signed in." : "");
+    await showUser();
   } catch (error) {
     showError(error);
+    showSignedIn(false);
   }
-  element("sign-out").hidden = !token.get();
 };
 
-element("documents").addEventListener("change", () => show().catch(showError));
+/** Follows the theme that the user has chosen in the web UI. */
+const applyTheme = () => {
+  const theme = localStorage.getItem("kaptan.theme") ?? "auto";
+  document.documentElement.dataset.theme = theme;
+  document.documentElement.classList.toggle("dark-mode", theme === "dark" || (theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches));
+};
+
+applyTheme();
+addEventListener("popstate", () => swaggerUi && element("documents").querySelector("[aria-current]").dataset.api !== selectedApi() && show().catch(showError));
 element("single-sign-on").addEventListener("click", () => startLogin().catch(showError));
 element("sign-out").addEventListener("click", () => logOut().then(leaving => leaving || location.reload(), showError));
 

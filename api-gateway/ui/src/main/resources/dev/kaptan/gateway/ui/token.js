@@ -68,10 +68,10 @@ export const token = {
   failure: () => read(SESSION)?.failure,
 };
 
-/** Returns the identity provider's host, or nothing without single sign-on. */
+/** Returns the identity provider's name or else its host, or nothing without single sign-on. */
 export const providerName = async () => {
-  const { issuer } = await (await fetch(endpoint("provider"))).json();
-  return issuer && (URL.parse?.(issuer)?.host ?? issuer);
+  const { issuer, name } = await (await fetch(endpoint("provider"))).json();
+  return issuer && (name ?? URL.parse?.(issuer)?.host ?? issuer);
 };
 
 /** Goes to the provider, which returns to the web UI. */

@@ -2,10 +2,12 @@ package dev.kaptan.gateway.ui;
 
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -27,6 +29,11 @@ public final class WebUiSessions {
     public WebUiSessions(InstantSource clock, RandomGenerator random) {
         codes = new ExpiringSecretStore("", CODE_TTL, clock, random);
         sessions = new ExpiringSecretStore("kaptan-ui-", SESSION_TTL, clock, random);
+    }
+
+    /** Issues a single-use code for a user who has no certificate that could expire. */
+    public String issueCode(User user) {
+        return issueCode(new SessionUser(user, Instant.ofEpochMilli(Long.MAX_VALUE)));
     }
 
     /** Issues a single-use code for logging in as this user. */

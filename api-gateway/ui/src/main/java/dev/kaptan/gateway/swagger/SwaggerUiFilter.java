@@ -39,7 +39,7 @@ public final class SwaggerUiFilter implements RequestFilter {
             case "" -> RESOURCE_ROOT + "page.html";
             case "page.css", "page.js", "document.js", "examples.js" -> RESOURCE_ROOT + name;
             case "swagger-ui.css", "swagger-ui-bundle.js" -> bundled() + name;
-            case "favicon.png" -> bundled() + "favicon-32x32.png";
+
             default -> null;
         };
     }

@@ -9,7 +9,6 @@ import dev.kaptan.gateway.assets.StaticSite;
 import dev.kaptan.gateway.assets.WebJars;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -34,13 +33,12 @@ public final class WebUiFilter implements RequestFilter {
     private static final Pattern BEARER = Pattern.compile("Bearer ([\\w-]{1,100})");
 
     private final WebUiSessions sessions;
-    private final StaticSite site =
-            new StaticSite(
-                    PATH,
-                    SingletonSupplier.of(() ->
-                            WebUiContentSecurityPolicy.of(RESOURCE_ROOT + "page.html"))
-                            ::obtain,
-                    WebUiFilter::resource);
+    private final StaticSite site = new StaticSite(PATH, () -> Policy.TEXT, WebUiFilter::resource);
+
+    /** Computed for the first request. */
+    private static final class Policy {
+        static final String TEXT = WebUiContentSecurityPolicy.of(RESOURCE_ROOT + "page.html");
+    }
 
     public WebUiFilter(WebUiSessions sessions) {
         this.sessions = sessions;
