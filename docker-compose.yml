@@ -70,13 +70,13 @@ services:
       store:
     volumes: [gateway-keys:/keys:ro, single-sign-on:/single-sign-on:ro]
 
-  # Exits when the API is ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
+  # Exits when the API and the node are ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
   ready:
     <<: *kaptan
     restart: "no"
     depends_on:
       gateway: {condition: service_started}
-    command: [dev.kaptan.cli.Main, await, --kubeconfig=/keys/kubeconfig, --server=https://gateway:6443, --login]
+    command: [dev.kaptan.cli.Main, await, --kubeconfig=/keys/kubeconfig, --server=https://gateway:6443, --nodes=1, --login]
     volumes: [admin-keys:/keys:ro]
 
   scheduler:

@@ -6,6 +6,7 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.api.UiLoginLinkFactory;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 
 /**
@@ -29,6 +31,9 @@ import java.util.concurrent.Callable;
 public final class AwaitCommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** A node renews its Lease every ten seconds. */
+    private static final Duration LEASE_AGE = Duration.ofSeconds(12);
 
     @Option(names = "--kubeconfig", required = true)
     private @Nullable Path kubeconfig;
@@ -55,11 +60,10 @@ public final class AwaitCommand implements Callable<Integer> {
         }
         var deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         try (var client = ApiClientFactory.client(kubeconfig, server)) {
-            while (!isReady(client)) {
+            for (var pending = pending(client); pending != null; pending = pending(client)) {
                 if (System.nanoTime() > deadline) {
                     throw new StartupException(
-                            "%s is not ready after %d s".formatted(client.getMasterUrl(), seconds),
-                            null);
+                            "%s is not ready after %d s".formatted(pending, seconds), null);
                 }
                 Thread.sleep(POLL_INTERVAL);
             }
@@ -86,16 +90,35 @@ public final class AwaitCommand implements Callable<Integer> {
                 url, UiLoginLinkFactory.create(client, url));
     }
 
-    private boolean isReady(KubernetesClient client) {
+    /** Returns what is not ready, or null. */
+    private @Nullable String pending(KubernetesClient client) {
         try {
-            return client.raw(ApiClientFactory.READYZ_PATH) != null
-                    && (nodes == 0
+            if (client.raw(ApiClientFactory.READYZ_PATH) == null) {
+                return client.getMasterUrl().toString();
+            }
+            return nodes == 0
                             || client.nodes().list().getItems().stream()
-                                            .filter(Readiness::isNodeReady)
+                                            .filter(node -> isReady(client, node))
                                             .count()
-                                    >= nodes);
+                                    >= nodes
+                    ? null
+                    : "a node";
         } catch (KubernetesClientException e) {
+            return client.getMasterUrl().toString();
+        }
+    }
+
+    /** After a restart, a Node is Ready by its earlier status until its Lease has expired. */
+    private static boolean isReady(KubernetesClient client, Node node) {
+        if (!Readiness.isNodeReady(node)) {
             return false;
         }
+        var lease =
+                client.leases()
+                        .inNamespace("kube-node-lease")
+                        .withName(node.getMetadata().getName())
+                        .get();
+        var renewed = lease == null ? null : lease.getSpec().getRenewTime();
+        return renewed != null && renewed.toInstant().plus(LEASE_AGE).isAfter(Instant.now());
     }
 }

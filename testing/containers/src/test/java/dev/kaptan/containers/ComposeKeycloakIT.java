@@ -41,7 +41,7 @@ class ComposeKeycloakIT {
     private static final String KEYCLOAK = "https://127.0.0.1:" + PORT;
     private static final String TOKEN = "sessionStorage['kaptan.token']";
     private static final String CREATE_DEPLOYMENT =
-            "/swagger-ui/?api=apis/apps/v1#/apps_v1/createAppsV1NamespacedDeployment";
+            "/swagger-ui/#/Deployment/createAppsV1NamespacedDeployment";
 
     @TempDir static Path directory;
 
@@ -92,6 +92,19 @@ class ComposeKeycloakIT {
             browser.awaitText(".live-responses-table tbody .response-col_status", "201");
             assertThat(api(browser.evaluate(TOKEN), "/api/v1/namespaces/kube-system/secrets"))
                     .contains("keycloak:alice", "forbidden");
+            var mountsKeys =
+                    """
+                    {"metadata": {"name": "keys"}, "spec": {"containers": [{"name": "a", "image": "a"}],
+                     "volumes": [{"name": "admin", "hostPath": {"path": "/admin"}}]}}\
+                    """;
+            assertThat(
+                            curl(
+                                    server + "/api/v1/namespaces/default/pods",
+                                    "--oauth2-bearer",
+                                    browser.evaluate(TOKEN),
+                                    "--json",
+                                    mountsKeys))
+                    .contains("violates PodSecurity");
         });
         cluster.kubectl("rollout", "status", "deployment/example", "--timeout=200s").orThrow();
     }
@@ -182,6 +195,7 @@ class ComposeKeycloakIT {
     }
 
     private static void signIn(HeadlessBrowser browser, String user) throws Exception {
+        browser.awaitText("#single-sign-on", "Sign in with Keycloak");
         browser.click("#single-sign-on");
         enterPassword(browser, user);
     }

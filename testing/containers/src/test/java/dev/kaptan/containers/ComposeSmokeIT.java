@@ -42,6 +42,7 @@ class ComposeSmokeIT {
         try (var cluster = new ComposeCluster(desktop, ComposeCluster.SHORT_BUILD)) {
             cluster.up();
 
+            assertThat(cluster.kubectl("get", "nodes").orThrow()).contains(" Ready ");
             assertThat(cluster.compose("exec", "-T", "state", "ls", "/opt/kaptan"))
                     .doesNotContain(".aot");
             assertThat(cluster.compose("logs", "ready"))
