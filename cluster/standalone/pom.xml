@@ -70,6 +70,10 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-cluster-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-test-support</artifactId>
     </dependency>
   </dependencies>

@@ -66,7 +66,7 @@ public final class EnvtestApiServer {
                         .flatMap(name -> name.equals("true") ? CLEANUP.stream() : Stream.of(name))
                         .toList();
         if (names.contains("all") || names.contains(SimulatedNodesComponent.NAME)) {
-            builder.simulatedNodes(1);
+            builder.nodes(1);
         }
         return names.equals(List.of("all")) ? builder : builder.enableOnly(names);
     }

@@ -24,6 +24,8 @@ import dev.kaptan.state.EmbeddedMember;
 import dev.kaptan.state.StateProperties;
 import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.node.StateNode;
+import dev.kaptan.store.LocalKeyValueStore;
+import dev.kaptan.store.NoSpaceAlarmDisarmer;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -203,7 +205,10 @@ public final class StoreComponent implements Component {
 
     private KeyValueStore openLocalStore(MeterRegistry meters) {
         return new LocalKeyValueStore(
-                local, new DiskReserve(options.dataDirectory()), Clock.systemUTC(), meters);
+                local,
+                new DiskReserveGuard(new DiskReserve(options.dataDirectory())),
+                Clock.systemUTC(),
+                meters);
     }
 
     /**

@@ -14,7 +14,6 @@ import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
 import dev.kaptan.etcd.api.AuthUserAddRequest;
 import dev.kaptan.etcd.api.AuthUserGrantRoleRequest;
-import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.state.grpc.GrpcSettings;
 import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.mvcc.StoreCommand;
@@ -22,6 +21,7 @@ import dev.kaptan.state.node.HistoryRetention;
 import dev.kaptan.state.node.RatisEngine;
 import dev.kaptan.state.node.StateNode;
 import dev.kaptan.state.ratis.RatisSettings;
+import dev.kaptan.store.LocalKeyValueStore;
 
 import io.grpc.ManagedChannelBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -79,7 +79,10 @@ class InProcessStoreTest extends KeyValueStoreContract {
 
     private KeyValueStore client() {
         return new LocalKeyValueStore(
-                member, new DiskReserve(Path.of("")), Clock.systemUTC(), new SimpleMeterRegistry());
+                member,
+                LocalKeyValueStore.DiskGuard.NONE,
+                Clock.systemUTC(),
+                new SimpleMeterRegistry());
     }
 
     @Override

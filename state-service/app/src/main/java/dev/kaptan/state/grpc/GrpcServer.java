@@ -101,11 +101,12 @@ public final class GrpcServer implements AutoCloseable {
                 };
         LazyPort.ServerStarter starter =
                 builder -> start(builder, settings, store, services.get(), metrics);
-        lazyPort = settings.lazy() ? new LazyPort(settings.listen()) : null;
-        if (lazyPort == null) {
-            starter.start(NettyServerBuilder.forAddress(settings.listen()));
-        } else {
+        var listen = settings.listen();
+        lazyPort = listen != null && settings.lazy() ? new LazyPort(listen) : null;
+        if (lazyPort != null) {
             lazyPort.onFirstConnection(starter);
+        } else if (listen != null) {
+            starter.start(NettyServerBuilder.forAddress(listen));
         }
 
         long interval = settings.progressInterval().toMillis();
@@ -213,7 +214,7 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     private static String url(GrpcSettings settings) {
-        InetSocketAddress listen = settings.listen();
+        InetSocketAddress listen = Objects.requireNonNull(settings.listen());
         return (settings.tls() == null ? "http://" : "https://")
                 + listen.getHostString()
                 + ":"

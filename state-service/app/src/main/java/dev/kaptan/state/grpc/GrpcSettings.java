@@ -9,13 +9,14 @@ import java.time.Duration;
 /**
  * Settings of the client-facing gRPC server.
  *
+ * @param listen null for a member that opens no port
  * @param tls null for plaintext
  * @param quotaBytes approximate heap limit for keys and history
  * @param progressInterval interval of progress notifications for idle watches that requested them
  * @param lazy whether the server starts only with its first connection
  */
 public record GrpcSettings(
-        InetSocketAddress listen,
+        @Nullable InetSocketAddress listen,
         @Nullable Tls tls,
         Duration progressInterval,
         long quotaBytes,
@@ -26,7 +27,7 @@ public record GrpcSettings(
 
     /** Creates settings for a server that starts at once. */
     public GrpcSettings(
-            InetSocketAddress listen,
+            @Nullable InetSocketAddress listen,
             @Nullable Tls tls,
             Duration progressInterval,
             long quotaBytes) {
@@ -34,7 +35,8 @@ public record GrpcSettings(
     }
 
     /** Creates settings with {@link #defaultQuota}. */
-    public GrpcSettings(InetSocketAddress listen, @Nullable Tls tls, Duration progressInterval) {
+    public GrpcSettings(
+            @Nullable InetSocketAddress listen, @Nullable Tls tls, Duration progressInterval) {
         this(listen, tls, progressInterval, defaultQuota());
     }
 

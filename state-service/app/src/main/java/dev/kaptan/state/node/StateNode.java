@@ -101,7 +101,9 @@ public final class StateNode implements AutoCloseable {
                             timer,
                             metrics);
             opened.add(server::close);
-            LOG.info("serving clients on port {} {}", server.port(), grpc.describeSecurity());
+            if (grpc.listen() != null) {
+                LOG.info("serving clients on port {} {}", server.port(), grpc.describeSecurity());
+            }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;

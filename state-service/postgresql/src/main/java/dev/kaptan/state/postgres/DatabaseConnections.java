@@ -1,64 +1,22 @@
 package dev.kaptan.state.postgres;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.Properties;
 
-/** Creates the connection pool and dedicated session connections. */
-final class DatabaseConnections {
+import javax.sql.DataSource;
 
-    /**
-     * The pool size: one connection each for appends, linearizable reads, catching up, lease
-     * renewals, lease expiry and row cleanup.
-     */
-    private static final int POOL_SIZE = 6;
+/** Connections that use the instance's schema, and whose waits end at about the request timeout. */
+interface DatabaseConnections extends AutoCloseable {
 
-    private DatabaseConnections() {}
-
-    static HikariDataSource pool(PostgresSettings settings) {
-        var config = new HikariConfig();
-        config.setPoolName("state-database");
-        config.setJdbcUrl(settings.url());
-        config.setUsername(settings.username());
-        config.setPassword(settings.password());
-        config.setMaximumPoolSize(POOL_SIZE);
-        config.setMinimumIdle(1);
-        config.setConnectionTimeout(1_000);
-        config.setInitializationFailTimeout(settings.requestTimeout().toMillis());
-        config.setDataSourceProperties(properties(settings));
-        return new HikariDataSource(config);
-    }
-
-    /** Opens a dedicated connection for session-scoped state: locks, LISTEN and heartbeats. */
-    static Connection openSession(PostgresSettings settings) throws SQLException {
-        var properties = properties(settings);
-        properties.setProperty("user", settings.username());
-        properties.setProperty("password", settings.password());
-        return DriverManager.getConnection(settings.url(), properties);
-    }
+    /** Returns the source of connections for one statement or transaction. */
+    DataSource pool();
 
     /**
-     * Returns JDBC properties that limit every client-side and server-side wait to about the
-     * request timeout. Otherwise a dead client's transaction could keep the lock that all writers
-     * need.
+     * Opens a connection for session-scoped state: locks, LISTEN and heartbeats. Closing it ends
+     * that state.
      */
-    private static Properties properties(PostgresSettings settings) {
-        Duration timeout = settings.requestTimeout();
-        var properties = new Properties();
-        properties.setProperty("ApplicationName", "kaptan-state " + settings.name());
-        properties.setProperty("currentSchema", settings.schema());
-        properties.setProperty("connectTimeout", "2");
-        properties.setProperty("socketTimeout", "" + (timeout.toSeconds() + 2));
-        properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty(
-                "options",
-                "-c statement_timeout=%d -c idle_in_transaction_session_timeout=%d"
-                        .formatted(timeout.toMillis(), timeout.toMillis()));
-        return properties;
-    }
+    Connection openSession() throws SQLException;
+
+    @Override
+    void close();
 }

@@ -40,7 +40,7 @@ final class InstanceRegistration implements AutoCloseable {
         this.members = database.repository(MemberRepository.class);
         this.leases = database.repository(LeaseRepository.class);
         this.self = self;
-        this.connection = DatabaseConnections.openSession(database.settings());
+        this.connection = database.openSession();
         this.jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
         // Commit heartbeats asynchronously. If a crash loses one, the next one replaces it.
         jdbc.sql("SET synchronous_commit = off").update();

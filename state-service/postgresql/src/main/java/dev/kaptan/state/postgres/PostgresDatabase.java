@@ -1,7 +1,5 @@
 package dev.kaptan.state.postgres;
 
-import com.zaxxer.hikari.HikariDataSource;
-
 import org.flywaydb.core.Flyway;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -9,6 +7,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 final class PostgresDatabase implements AutoCloseable {
 
     private final PostgresSettings settings;
-    private final HikariDataSource pool;
+    private final DatabaseConnections connections;
     private final AnnotationConfigApplicationContext context;
     private final TransactionTemplate writing;
     private final TransactionTemplate reading;
@@ -25,14 +25,14 @@ final class PostgresDatabase implements AutoCloseable {
     /**
      * Connects and migrates the schema. Flyway's lock serializes instances that start concurrently.
      */
-    PostgresDatabase(PostgresSettings settings) {
+    PostgresDatabase(PostgresSettings settings, DatabaseConnections connections) {
         this.settings = settings;
-        this.pool = DatabaseConnections.pool(settings);
+        this.connections = connections;
         try {
             migrate();
-            this.context = context(pool);
+            this.context = context(connections.pool());
         } catch (RuntimeException e) {
-            pool.close();
+            connections.close();
             throw e;
         }
         var manager = context.getBean(PlatformTransactionManager.class);
@@ -44,6 +44,10 @@ final class PostgresDatabase implements AutoCloseable {
 
     PostgresSettings settings() {
         return settings;
+    }
+
+    Connection openSession() throws SQLException {
+        return connections.openSession();
     }
 
     <T> T repository(Class<T> type) {
@@ -80,12 +84,12 @@ final class PostgresDatabase implements AutoCloseable {
     @Override
     public void close() {
         context.close();
-        pool.close();
+        connections.close();
     }
 
     private void migrate() {
         Flyway.configure(PostgresDatabase.class.getClassLoader())
-                .dataSource(pool)
+                .dataSource(connections.pool())
                 .schemas(settings.schema())
                 .locations("classpath:dev/kaptan/state/postgres/migration")
                 .load()

@@ -3,17 +3,53 @@ package dev.kaptan.state.postgres;
 import dev.kaptan.state.node.StorageEngine;
 import dev.kaptan.state.store.StoreStateMachine;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
+
+import javax.sql.DataSource;
 
 /**
  * The storage engine that keeps its data in a PostgreSQL schema, which any number of instances can
  * share. It stores nothing on the local host.
+ *
+ * @param borrowed provides the connections; null to connect as the settings say
  */
-public record PostgresEngine(PostgresSettings settings) implements StorageEngine {
+public record PostgresEngine(PostgresSettings settings, @Nullable DataSource borrowed)
+        implements StorageEngine {
+
+    public PostgresEngine(PostgresSettings settings) {
+        this(settings, null);
+    }
+
+    /**
+     * Returns the engine for the database of an application. Its instance has a fixed name, so only
+     * one application at a time can use the schema.
+     *
+     * @throws IllegalArgumentException if the schema's name is invalid
+     */
+    public static PostgresEngine of(DataSource database, String schema) {
+        if (!schema.matches(PostgresProperties.SCHEMA)) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid schema; use at most 48 lowercase letters, digits and '_'"
+                            .formatted(schema));
+        }
+        return new PostgresEngine(
+                new PostgresSettings(
+                        "",
+                        "",
+                        "",
+                        schema,
+                        "embedded",
+                        "",
+                        Duration.ofSeconds(7),
+                        Duration.ofSeconds(1)),
+                database);
+    }
 
     /**
      * Connects and loads the store. Throws {@link DatabaseException} if the database is unusable.
@@ -35,7 +71,11 @@ public record PostgresEngine(PostgresSettings settings) implements StorageEngine
 
     private PostgresDatabase open() throws DatabaseException {
         try {
-            return new PostgresDatabase(settings);
+            return new PostgresDatabase(
+                    settings,
+                    borrowed == null
+                            ? new OwnConnections(settings)
+                            : new BorrowedConnections(borrowed, settings));
         } catch (RuntimeException e) {
             // Wrap any exception: the pool, Flyway and Spring Data each throw their own types.
             throw new DatabaseException(e);

@@ -27,6 +27,8 @@ record PostgresProperties(
         @DefaultValue("kaptan_state") String schema,
         @DefaultValue("1s") Duration pollInterval) {
 
+    static final String SCHEMA = "[a-z_][a-z0-9_]{0,47}";
+
     private static final String PREFIX = "jdbc:postgresql:";
     private static final String ADVICE =
             "use a URL such as jdbc:postgresql://127.0.0.1:5432/kaptan";
@@ -35,7 +37,7 @@ record PostgresProperties(
         if (url != null && !url.startsWith(PREFIX)) {
             throw invalid("url", "'" + url + "' does not begin with " + PREFIX + "; " + ADVICE);
         }
-        if (!schema.matches("[a-z_][a-z0-9_]{0,47}")) {
+        if (!schema.matches(SCHEMA)) {
             throw invalid(
                     "schema",
                     "'"

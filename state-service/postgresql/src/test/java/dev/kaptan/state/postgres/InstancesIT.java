@@ -203,7 +203,7 @@ class InstancesIT {
     void anInstanceThatMissedACompactionReloads() throws Exception {
         var a = start("a");
         var settings = PostgresServer.shared().settings(schema, "late");
-        var database = new PostgresDatabase(settings);
+        var database = new PostgresDatabase(settings, new OwnConnections(settings));
         var host = new StoreStateMachine();
         var replica = new InMemoryReplica(host, database);
         Runnable catchUp =

@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.store;
+package dev.kaptan.store;
 
 import dev.kaptan.state.mvcc.Alarms;
 import dev.kaptan.state.mvcc.StoreCommand;
@@ -11,14 +11,14 @@ import org.slf4j.LoggerFactory;
  * Disarms the store's NOSPACE alarm at startup, when a larger heap may have raised the quota.
  * Services cannot start while the alarm is active, because they all write.
  */
-final class NoSpaceAlarmDisarmer {
+public final class NoSpaceAlarmDisarmer {
 
     private static final Logger LOG = LoggerFactory.getLogger(NoSpaceAlarmDisarmer.class);
 
     private NoSpaceAlarmDisarmer() {}
 
     /** Disarms the alarm once the store has a leader, if at least 10% of the quota is free. */
-    static void disarmIfBelowQuota(StateNode node) {
+    public static void disarmIfBelowQuota(StateNode node) {
         var _ =
                 node.store()
                         .readAsync()

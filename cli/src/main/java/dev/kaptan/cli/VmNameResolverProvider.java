@@ -1,4 +1,4 @@
-package dev.kaptan.state.ratis;
+package dev.kaptan.cli;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * Keeps the store's start independent of DNS. Ratis writes the JVM's name into its lock file, and
  * the JDK resolves the host's name to build it, which takes ten seconds or more if the name server
- * is silent. This provider fails that one lookup, so that the JDK uses {@code localhost}.
+ * is silent. This provider fails that one lookup, so that the JDK uses {@code localhost}. It
+ * affects the whole JVM, so it is not in the jar of the store, which applications embed.
  */
 public final class VmNameResolverProvider extends InetAddressResolverProvider {
 

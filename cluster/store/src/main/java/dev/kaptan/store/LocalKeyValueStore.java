@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.store;
+package dev.kaptan.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,7 +7,6 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.gateway.etcd.EtcdErrorMapper;
 import dev.kaptan.gateway.etcd.EtcdLeaseManager;
 import dev.kaptan.gateway.etcd.StoreCallMonitor;
-import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.KeyRange;
@@ -20,8 +19,6 @@ import dev.kaptan.state.mvcc.TxnComparison;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.time.Clock;
 import java.util.List;
@@ -35,17 +32,29 @@ import java.util.function.Supplier;
 /** Connects the API server to the store member in its process, through the member's Java port. */
 public final class LocalKeyValueStore implements KeyValueStore {
 
-    private static final long START_TIMEOUT_SECONDS = 10;
-    private static final Logger LOG = LoggerFactory.getLogger(LocalKeyValueStore.class);
-    private static final String NODES = "/registry/minions/";
+    /** Handles a full disk. The defaults know nothing about the disk. */
+    public interface DiskGuard {
 
-    /** The message of etcd's {@code ErrNoSpace}. */
-    private static final String NO_SPACE = "database space exceeded";
+        DiskGuard NONE = new DiskGuard() {};
+
+        /** Performs a write, and may repeat it. */
+        default <T> T write(KvOperation change, Supplier<T> write) {
+            return write.get();
+        }
+
+        /** As {@link KeyValueStore#diskFailure}. */
+        default @Nullable String failure() {
+            return null;
+        }
+    }
+
+    private static final long START_TIMEOUT_SECONDS = 10;
 
     private final CompletableFuture<LocalClient> member;
-    private final DiskReserve reserve;
+    private final DiskGuard disk;
     private final StoreCallMonitor monitor;
     private final EtcdLeaseManager leases;
+    private final Runnable stopMember;
     private @Nullable LocalWatchDispatcher watches;
 
     /**
@@ -53,10 +62,20 @@ public final class LocalKeyValueStore implements KeyValueStore {
      */
     public LocalKeyValueStore(
             CompletableFuture<LocalClient> member,
-            DiskReserve reserve,
+            DiskGuard disk,
             Clock clock,
             MeterRegistry meters) {
-        this.reserve = reserve;
+        this(member, disk, clock, meters, () -> {});
+    }
+
+    LocalKeyValueStore(
+            CompletableFuture<LocalClient> member,
+            DiskGuard disk,
+            Clock clock,
+            MeterRegistry meters,
+            Runnable stopMember) {
+        this.stopMember = stopMember;
+        this.disk = disk;
         this.member = member;
         this.monitor = new StoreCallMonitor(meters);
         this.leases =
@@ -133,8 +152,7 @@ public final class LocalKeyValueStore implements KeyValueStore {
                         new TxnComparison.Operand.ModRevision(expectedModRevision));
         var txn =
                 new KvOperation.Txn(List.of(unchanged), List.of(change), List.of(range(key, 0, 0)));
-        var done =
-                withReserve(change, () -> call(operation, 0, client -> client.write(txn, bytes)));
+        var done = disk.write(change, () -> call(operation, 0, client -> client.write(txn, bytes)));
         var result = (CommandResult.Txn) done.result();
         return result.succeeded()
                 ? new WriteOutcome.Done(done.revision())
@@ -142,43 +160,9 @@ public final class LocalKeyValueStore implements KeyValueStore {
                         first((CommandResult.Range) result.results().getFirst()));
     }
 
-    /** Repeats a write that a full disk has rejected, if it may use the reserve. */
-    private <T> T withReserve(KvOperation change, Supplier<T> write) {
-        for (boolean last = false; ; ) {
-            try {
-                return write.get();
-            } catch (StoreException e) {
-                if (last || !String.valueOf(e.getMessage()).contains(NO_SPACE)) {
-                    throw e;
-                }
-                if (reserve.release(slicesDeniedTo(change))) {
-                    LOG.warn(
-                            "The disk is full, using a part of the reserve in {}",
-                            reserve.dataDirectory());
-                } else {
-                    last = true; // a concurrent write may have released a slice
-                }
-            }
-        }
-    }
-
-    /**
-     * Deletions may use the whole reserve, as may the updates of a terminating object. A Node may
-     * use two slices, to report DiskPressure.
-     */
-    private static int slicesDeniedTo(KvOperation change) {
-        if (!(change instanceof KvOperation.Put put)
-                || new String(put.value(), UTF_8).contains("\"deletionTimestamp\":\"")) {
-            return 0;
-        }
-        return new String(put.key(), UTF_8).startsWith(NODES)
-                ? DiskReserve.SLICES - 2
-                : DiskReserve.SLICES;
-    }
-
     @Override
-    public String diskFailure() {
-        return reserve.isDiskFull() ? "the store's disk is full" : "";
+    public @Nullable String diskFailure() {
+        return disk.failure();
     }
 
     @Override
@@ -203,6 +187,7 @@ public final class LocalKeyValueStore implements KeyValueStore {
         if (watches != null) {
             watches.close();
         }
+        stopMember.run();
     }
 
     private <T> T call(String operation, long revision, Function<LocalClient, T> call) {

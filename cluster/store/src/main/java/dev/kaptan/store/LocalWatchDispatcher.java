@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.store;
+package dev.kaptan.store;
 
 import dev.kaptan.api.engine.storage.KeyValueStore.Event;
 import dev.kaptan.api.engine.storage.KeyValueStore.Listener;

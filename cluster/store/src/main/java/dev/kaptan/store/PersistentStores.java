@@ -1,0 +1,75 @@
+package dev.kaptan.store;
+
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.state.EmbeddedMember;
+import dev.kaptan.state.InvalidSettingException;
+import dev.kaptan.state.grpc.LocalClient;
+import dev.kaptan.state.node.StorageEngine;
+import dev.kaptan.state.postgres.DuplicateInstanceNameException;
+import dev.kaptan.state.postgres.PostgresEngine;
+
+import io.micrometer.core.instrument.MeterRegistry;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.concurrent.CompletableFuture;
+
+import javax.sql.DataSource;
+
+/** Opens the store of an embedded cluster: a single member that listens on no port. */
+public final class PersistentStores {
+
+    private PersistentStores() {}
+
+    /**
+     * Opens or creates a store on the local disk. The caller closes it.
+     *
+     * @throws IllegalArgumentException with one line, if the directory is unusable or in use
+     */
+    public static KeyValueStore inDirectory(Path directory, MeterRegistry meters) {
+        try {
+            return open(EmbeddedMember.localEngine(directory.resolve("store")), meters);
+        } catch (IOException | InvalidSettingException e) {
+            throw new IllegalArgumentException(
+                    "cannot keep the cluster in %s: %s"
+                            .formatted(
+                                    directory,
+                                    String.valueOf(e.getMessage())
+                                            .replace("kaptan.state.data-dir: ", "")));
+        }
+    }
+
+    /**
+     * Opens or creates a store in a schema of a PostgreSQL database. The caller closes it.
+     *
+     * @throws IllegalArgumentException with one line, if the database is unusable, or another
+     *     application uses the schema
+     */
+    public static KeyValueStore inDatabase(
+            DataSource database, String schema, MeterRegistry meters) {
+        try {
+            return open(PostgresEngine.of(database, schema), meters);
+        } catch (DuplicateInstanceNameException e) {
+            throw new IllegalArgumentException(
+                    "another application keeps its cluster in the schema %s: stop it, or choose another schema"
+                            .formatted(schema));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "cannot keep the cluster in the DataSource: " + e.getMessage());
+        }
+    }
+
+    private static KeyValueStore open(StorageEngine engine, MeterRegistry meters)
+            throws IOException {
+        var client = new CompletableFuture<LocalClient>();
+        var member = EmbeddedMember.withoutPort(engine, meters, client::complete);
+        NoSpaceAlarmDisarmer.disarmIfBelowQuota(member.node());
+        return new LocalKeyValueStore(
+                client,
+                LocalKeyValueStore.DiskGuard.NONE,
+                Clock.systemUTC(),
+                meters,
+                member::close);
+    }
+}
