@@ -35,6 +35,7 @@
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
     <module>libraries/plugin-api</module>
+    <module>libraries/faults</module>
     <module>libraries/bom</module>
     <module>libraries/cel</module>
     <module>libraries/protocols/etcd</module>
@@ -57,6 +58,7 @@
     <module>node-agent/app</module>
     <module>cluster/core</module>
     <module>cluster/exploration</module>
+    <module>cluster/store</module>
     <module>cluster/starter</module>
     <module>cluster/standalone</module>
     <module>junit/testcontainers</module>
@@ -328,6 +330,16 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-faults</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-cluster-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -729,6 +741,31 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+        </plugin>
+        <!-- Fails on an incompatible change of the public API. docs/how-to/release.md says how to accept one. -->
+        <plugin>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp-maven-plugin</artifactId>
+          <version>0.27.0</version>
+          <executions>
+            <execution>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/baseline/public-api.jar</path>
+                  </file>
+                </oldVersion>
+                <parameter>
+                  <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                  <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                </parameter>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <!-- Messages and stubs of gRPC APIs, from the .proto files of a module. -->
         <plugin>

@@ -27,6 +27,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-http</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-faults</artifactId>
+    </dependency>
     <!-- The plain Java parts of the services, without Spring, gRPC and Docker. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -87,4 +91,24 @@
       <artifactId>kaptan-test-support</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <includeExclusively>true</includeExclusively>
+            <includes>
+              <include>dev.kaptan.cluster</include>
+            </includes>
+            <excludes>
+              <exclude>@dev.kaptan.cluster.Internal</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

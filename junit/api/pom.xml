@@ -19,6 +19,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-faults</artifactId>
+    </dependency>
     <!-- The user's project chooses all of these, and their versions. -->
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -72,38 +76,26 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-plugin-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- Fails on an incompatible change of the public package. docs/how-to/release.md says how to accept one. -->
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <version>0.27.0</version>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-            <configuration>
-              <oldVersion>
-                <file>
-                  <path>${project.basedir}/src/baseline/public-api.jar</path>
-                </file>
-              </oldVersion>
-              <parameter>
-                <includeExclusively>true</includeExclusively>
-                <includes>
-                  <include>dev.kaptan.junit</include>
-                </includes>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <parameter>
+            <includeExclusively>true</includeExclusively>
+            <includes>
+              <include>dev.kaptan.junit</include>
+            </includes>
+          </parameter>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -85,7 +85,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <includeScope>runtime</includeScope>
-          <excludeArtifactIds>kaptan-junit-api</excludeArtifactIds>
+          <excludeArtifactIds>kaptan-junit-api,kaptan-faults</excludeArtifactIds>
         </configuration>
         <executions>
           <execution>

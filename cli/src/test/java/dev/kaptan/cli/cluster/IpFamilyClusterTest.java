@@ -52,8 +52,7 @@ class IpFamilyClusterTest {
     @ParameterizedTest
     @EnumSource(names = {"IPV6", "DUAL"})
     void inMemory(ClusterIpFamily family) {
-        try (var cluster =
-                KaptanCluster.builder().simulatedNodes(1).ipFamily(family.toString()).start()) {
+        try (var cluster = KaptanCluster.builder().nodes(1).ipFamily(family.toString()).start()) {
             check(cluster.client(), family);
         }
     }

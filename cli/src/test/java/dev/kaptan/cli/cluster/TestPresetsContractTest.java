@@ -5,9 +5,10 @@ import dev.kaptan.cli.envtest.EnvtestApiServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.junit.internal.ClusterBackend;
+import dev.kaptan.junit.internal.ClusterSettings;
 import dev.kaptan.testcluster.JunitClusterProvider;
 
 import io.fabric8.kubernetes.client.Config;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Nested;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 
@@ -66,7 +68,19 @@ class TestPresetsContractTest {
 
         @Override
         KubernetesClient connect() {
-            cluster = new JunitClusterProvider().start(0, true, Set.of(), "", "ipv4", null, null);
+            cluster =
+                    new JunitClusterProvider()
+                            .start(
+                                    new ClusterSettings(
+                                            0,
+                                            true,
+                                            Set.of(),
+                                            "",
+                                            "ipv4",
+                                            null,
+                                            null,
+                                            Clock.systemUTC(),
+                                            List.of()));
             return KubernetesClientFactory.open(
                     new Credentials.Explicit(cluster.url("contract", null), null, null, null, null),
                     "contract");

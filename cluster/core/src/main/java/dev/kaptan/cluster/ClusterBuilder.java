@@ -3,6 +3,8 @@ package dev.kaptan.cluster;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.engine.ServedApis;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.RequestFilter;
+import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.component.Backend;
 import dev.kaptan.cluster.component.Component;
@@ -13,6 +15,7 @@ import dev.kaptan.cluster.component.SchedulerComponent;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.memory.AdvanceableClock;
+import dev.kaptan.cluster.memory.Embedding;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.cluster.snapshot.ExportedObjects;
@@ -20,14 +23,19 @@ import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.admission.AdmissionPlugin;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.controller.ControllerPlugin;
 import dev.kaptan.plugin.scheduler.SchedulerPlugin;
 
+import io.micrometer.core.instrument.MeterRegistry;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -35,6 +43,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The settings of a {@link KaptanCluster}. Unless told otherwise, the cluster keeps its state in
@@ -57,10 +66,15 @@ public final class ClusterBuilder {
     private final Set<String> disabled = new LinkedHashSet<>();
     private @Nullable Set<String> only;
     private @Nullable Backend backend;
-    private @Nullable Integer simulatedNodes;
+    private @Nullable Integer nodes;
     private KubernetesRelease release = KubernetesRelease.DEFAULT;
     private ClusterIpFamily family = ClusterIpFamily.IPV4;
     private @Nullable ExportedObjects exported;
+    private Clock clock = Clock.systemUTC();
+    private @Nullable Function<MeterRegistry, KeyValueStore> store;
+    private @Nullable MeterRegistry meters;
+    private RequestFilter publicPaths = RequestFilter.NONE;
+    private boolean rbac = true;
     private int port;
     private boolean customResourcesOnly;
 
@@ -69,6 +83,54 @@ public final class ClusterBuilder {
     /** Keeps all objects in the heap, until the cluster is closed. This is the default. */
     public ClusterBuilder inMemory() {
         backend = null;
+        store = null;
+        return this;
+    }
+
+    /**
+     * Keeps all objects in a store that outlives the cluster.
+     *
+     * @param open is called at each start of the API server, which closes the result
+     */
+    @Internal
+    public ClusterBuilder store(Function<MeterRegistry, KeyValueStore> open) {
+        store = open;
+        return this;
+    }
+
+    /** Serves files, such as a web UI, before authentication. */
+    @Internal
+    public ClusterBuilder publicPaths(RequestFilter filter) {
+        publicPaths = filter;
+        return this;
+    }
+
+    /**
+     * Adds the meters of the API server, the store, the controllers and the scheduler to a
+     * registry, under upstream's names. A component's meters are removed when it stops.
+     */
+    public ClusterBuilder meterRegistry(MeterRegistry registry) {
+        meters = registry;
+        return this;
+    }
+
+    /**
+     * Sets the clock that the cluster follows, to which {@link KaptanCluster#advance} adds. While
+     * it stands still, so do all timers, including those of retries. The default is the system
+     * clock.
+     */
+    public ClusterBuilder clock(Clock other) {
+        clock = other;
+        return this;
+    }
+
+    /**
+     * Sets whether RBAC is enforced, which is the default.
+     *
+     * @param enforced false to make every authenticated user an administrator
+     */
+    public ClusterBuilder rbac(boolean enforced) {
+        rbac = enforced;
         return this;
     }
 
@@ -139,28 +201,42 @@ public final class ClusterBuilder {
      * Runs the cluster on another store, API server and nodes. This is how the presets differ;
      * {@link Backend} is internal and may change in any release. It has its own version and ports.
      */
+    @Internal
     public ClusterBuilder backend(Backend other) {
         backend = other;
         return this;
     }
 
     /**
-     * Adds the Nodes {@code node-1} to {@code node-COUNT}. Their Pods become ready, but nothing
-     * runs in them.
+     * Adds the simulated Nodes {@code node-1} to {@code node-COUNT}. Their Pods become ready, but
+     * nothing runs in them.
      *
      * @param count 0 to 1,024
      */
-    public ClusterBuilder simulatedNodes(int count) {
+    public ClusterBuilder nodes(int count) {
         if (count < 0 || count > SimulatedNodes.MAX_NODES) {
             throw new IllegalArgumentException(
                     "the number of simulated nodes must be 0 to 1024, not " + count);
         }
-        simulatedNodes = count;
+        nodes = count;
         return this;
     }
 
     /** Adds an admission plugin, which runs after the built-in ones and before the webhooks. */
     public ClusterBuilder admission(AdmissionPlugin plugin) {
+        return plugins(List.of(plugin));
+    }
+
+    /**
+     * Like {@link #admission(AdmissionPlugin)}, for a lambda that accepts or rejects a request. To
+     * change an object, use {@link #mutatingAdmission}.
+     */
+    public ClusterBuilder admission(ValidatingAdmissionPlugin plugin) {
+        return plugins(List.of(plugin));
+    }
+
+    /** Like {@link #admission(AdmissionPlugin)}, for a lambda that changes an object. */
+    public ClusterBuilder mutatingAdmission(MutatingAdmissionPlugin plugin) {
         return plugins(List.of(plugin));
     }
 
@@ -188,6 +264,11 @@ public final class ClusterBuilder {
     public ClusterBuilder plugins(Collection<? extends Plugin> added) {
         plugins.addAll(added);
         return this;
+    }
+
+    /** Like {@link #plugins(Collection)}. */
+    public ClusterBuilder plugins(Plugin... added) {
+        return plugins(List.of(added));
     }
 
     /**
@@ -242,6 +323,9 @@ public final class ClusterBuilder {
                         customResourcesOnly ? genericControllers() : only,
                         disabled,
                         Plugins.of(plugins));
+        if (exported != null && store != null) {
+            throw new IllegalArgumentException("a persistent cluster cannot start from a file");
+        }
         var chosen = backend == null ? inMemoryBackend() : backend;
         if (exported != null) {
             load(exported, chosen);
@@ -255,16 +339,13 @@ public final class ClusterBuilder {
         }
         memory.load(objects);
         if (!customResourcesOnly) {
-            simulatedNodes =
-                    Math.max(
-                            Objects.requireNonNullElse(simulatedNodes, 0),
-                            objects.manifest().nodes());
+            nodes = Math.max(Objects.requireNonNullElse(nodes, 0), objects.manifest().nodes());
         }
     }
 
     private Set<String> genericControllers() {
         if (backend != null
-                || simulatedNodes != null
+                || nodes != null
                 || (only != null && !GENERIC_CONTROLLERS.containsAll(only))) {
             throw new IllegalArgumentException(
                     "a cluster for custom resources only runs in memory, has no nodes, and no"
@@ -279,14 +360,15 @@ public final class ClusterBuilder {
                 new ServedApis(release, customResourcesOnly ? ServedApis::isGeneric : kind -> true);
         var memory =
                 new InMemoryBackend(
-                        new AdvanceableClock(),
-                        clock ->
+                        new AdvanceableClock(clock),
+                        time ->
                                 InMemoryServerSettings.of(
-                                                clock, port == 0 ? DEFAULT_PORT : port, true)
+                                                time, port == 0 ? DEFAULT_PORT : port, rbac)
                                         .with(served)
                                         .with(family),
                         Instrumentation.NONE);
         memory.listenOn(port);
+        memory.embed(new Embedding(store, meters, publicPaths));
         return memory;
     }
 
@@ -306,8 +388,10 @@ public final class ClusterBuilder {
         if (kubelets) {
             components.addAll(chosen.nodeAgents(clients));
         }
-        if (simulatedNodes != null) {
-            components.add(chosen.simulatedNodes(clients, simulatedNodes, kubelets));
+        // Even without nodes, it deletes those that a persistent store has from an earlier run.
+        if (nodes != null || (store != null && !customResourcesOnly)) {
+            components.add(
+                    chosen.simulatedNodes(clients, Objects.requireNonNullElse(nodes, 0), kubelets));
         }
         return components;
     }

@@ -5,7 +5,10 @@ import dev.kaptan.cluster.component.Component;
 import dev.kaptan.cluster.component.ComponentManager;
 import dev.kaptan.cluster.component.ComponentSelection;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.controller.ControllerManager;
+import dev.kaptan.fault.Fault;
+import dev.kaptan.fault.InjectedFault;
 import dev.kaptan.service.CpuQuota;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,6 +17,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,7 +27,7 @@ import java.util.List;
  * of it. Thread-safe.
  *
  * <pre>{@code
- * try (var cluster = KaptanCluster.builder().inMemory().simulatedNodes(3)
+ * try (var cluster = KaptanCluster.builder().inMemory().nodes(3)
  *         .admission(new RequireOwnerLabel()).start()) {
  *     cluster.client().resource(deployment).create();
  * }
@@ -150,6 +154,48 @@ public final class KaptanCluster implements AutoCloseable {
             client = backend.openAdminClient();
         }
         return client;
+    }
+
+    /**
+     * Opens another client of the administrator. It needs no closing once the cluster is closed.
+     *
+     * @param name for {@link Fault#client}, such as {@code operator}
+     */
+    public KubernetesClient client(String name) {
+        return embedded().openAdminClient(name, name);
+    }
+
+    /**
+     * Returns the cluster's clock. Give it to an operator, so that {@link #advance} affects it too.
+     */
+    public Clock clock() {
+        return backend.clock();
+    }
+
+    /**
+     * Advances the cluster's clock. CronJobs, deadlines, timeouts and backoffs that become due fire
+     * immediately. It waits up to two seconds for the cluster to be idle, both before and after.
+     *
+     * @throws IllegalArgumentException if the duration is negative or exceeds 1,000 years
+     */
+    public void advance(Duration by) {
+        embedded().advance(by, () -> embedded().busy(this::busy));
+    }
+
+    /**
+     * Injects a fault, which never affects the cluster's own components. {@link #client()} is named
+     * {@code test}, and an HTTPS client has the name of its user. If several faults match a
+     * request, the oldest applies.
+     */
+    public InjectedFault inject(Fault fault) {
+        return embedded().inject(fault);
+    }
+
+    private InMemoryBackend embedded() {
+        if (backend instanceof InMemoryBackend embedded) {
+            return embedded;
+        }
+        throw new UnsupportedOperationException("this cluster has another backend");
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.fault.Fault;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
@@ -31,6 +32,8 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,9 +48,13 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -112,7 +119,7 @@ class KaptanClusterTest {
         try (var cluster =
                 KaptanCluster.builder()
                         .inMemory()
-                        .simulatedNodes(3)
+                        .nodes(3)
                         .admission(new RequireOwnerLabel())
                         .schedulerPlugin(new PreferSecondNode())
                         .start()) {
@@ -129,14 +136,135 @@ class KaptanClusterTest {
     }
 
     @Test
+    void aLambdaAdmitsByTheLabelsOfTheNamespace() {
+        try (var cluster =
+                KaptanCluster.builder()
+                        .enableOnly()
+                        .mutatingAdmission(request -> {
+                            if (request.isFor("apps", "deployments")) {
+                                var others =
+                                        request.lister("apps", "v1", "deployments")
+                                                .inNamespace(request.namespace());
+                                request.requireObject()
+                                        .withObject("/metadata/labels")
+                                        .put("earlier", "" + others.size());
+                            }
+                        })
+                        .admission(request -> {
+                            if (request.isFor("", "secrets")) {
+                                request.lister("", "v1", "namespace");
+                            } else if (request.isFor("apps", "deployments")
+                                    && request.lister("", "v1", "namespaces")
+                                            .get(request.namespace())
+                                            .at("/metadata/labels/frozen")
+                                            .asString("")
+                                            .equals("true")) {
+                                throw request.forbidden("the namespace is frozen");
+                            }
+                        })
+                        .start()) {
+            var client = cluster.client();
+            var namespace = client.namespaces().withName("default");
+            var label = "{\"metadata\":{\"labels\":{\"frozen\":\"%s\"}}}";
+            for (int round = 0; round < 10; round++) { // no read may lag behind a write
+                var web =
+                        client.resource(
+                                WEB.formatted("")
+                                        .replace(
+                                                "{name: web, labels",
+                                                "{name: web" + round + ", labels"));
+                namespace.patch(label.formatted(true));
+                assertThatThrownBy(web::create).hasMessageContaining("the namespace is frozen");
+                namespace.patch(label.formatted(false));
+                assertThat(web.create().getMetadata().getLabels())
+                        .containsEntry("earlier", "" + round);
+            }
+            assertThatThrownBy(() ->
+                            client.resource("apiVersion: v1\nkind: Secret\nmetadata: {name: a}")
+                                    .create())
+                    .hasMessageContaining("stores no resource \"namespace\"");
+        }
+    }
+
+    @Test
+    void faultsAffectTheNamedClientAndNoComponent() throws IOException {
+        try (var cluster = KaptanCluster.builder().nodes(1).start();
+                var remote =
+                        new KubernetesClientBuilder()
+                                .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
+                                .build()) {
+            var operator = cluster.client("operator");
+            var conflict = cluster.inject(Fault.error(409).client("operator").verb("create"));
+            cluster.inject(Fault.error(403).resource("replicasets").always());
+
+            assertThatThrownBy(() -> operator.resource(WEB.formatted("")).create())
+                    .hasMessageContaining("error injected");
+            assertThatThrownBy(() -> remote.apps().replicaSets().list())
+                    .hasMessageContaining("error injected");
+            createWeb(cluster);
+            awaitPods(cluster, "Running");
+            assertThat(conflict.hits()).isOne();
+
+            var ended = new CompletableFuture<WatcherException>();
+            operator.pods()
+                    .watch(
+                            new Watcher<Pod>() {
+                                @Override
+                                public void eventReceived(Action action, Pod pod) {}
+
+                                @Override
+                                public void onClose(WatcherException cause) {
+                                    ended.complete(cause);
+                                }
+                            });
+            cluster.inject(Fault.watchExpiry().client("operator"));
+            assertThat(ended.orTimeout(1, TimeUnit.MINUTES).join().isHttpGone()).isTrue();
+        }
+    }
+
+    @Test
+    void aClockThatStandsStillMovesOnlyWhenItIsAdvanced() {
+        var start = Instant.parse("2001-02-03T04:05:06Z");
+        try (var cluster =
+                KaptanCluster.builder()
+                        .nodes(1)
+                        .clock(Clock.fixed(start, ZoneOffset.UTC))
+                        .start()) {
+            cluster.client()
+                    .resource(
+                            """
+                            apiVersion: batch/v1
+                            kind: CronJob
+                            metadata: {name: nightly}
+                            spec:
+                              schedule: 0 0 * * *
+                              timeZone: Etc/UTC
+                              jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}
+                            """)
+                    .create();
+
+            cluster.advance(Duration.ofDays(1));
+
+            var jobs =
+                    Polling.await("a Job", Duration.ofMinutes(1))
+                            .until(
+                                    () -> cluster.client().batch().v1().jobs().list().getItems(),
+                                    all -> !all.isEmpty());
+            assertThat(jobs.getFirst().getMetadata().getCreationTimestamp())
+                    .isEqualTo("2001-02-04T04:05:06Z");
+            assertThat(cluster.clock().instant()).isEqualTo("2001-02-04T04:05:06Z");
+        }
+    }
+
+    @Test
     void aComponentOrAPluginIsSwitchedByName() {
         var builder =
                 KaptanCluster.builder()
-                        .simulatedNodes(1)
+                        .nodes(1)
                         .admission(new RequireOwnerLabel())
                         .disable("RequireOwnerLabel", "job-controller");
         try (var cluster = builder.start()) {
-            cluster.stop("scheduler");
+            cluster.stop("scheduler", "kubelet");
             cluster.client().resource(WEB.formatted("")).create();
             cluster.client()
                     .resource(
@@ -149,7 +277,7 @@ class KaptanClusterTest {
                     .create();
             assertThat(awaitPods(cluster, "Pending"))
                     .allMatch(pod -> pod.getSpec().getNodeName() == null);
-            assertThat(cluster.unready()).containsExactly("scheduler");
+            assertThat(cluster.unready()).containsExactly("scheduler", "kubelet");
 
             cluster.start();
 
@@ -160,10 +288,7 @@ class KaptanClusterTest {
     @Test
     void theApiServerKeepsItsObjectsAcrossARestart() {
         try (var cluster =
-                KaptanCluster.builder()
-                        .simulatedNodes(1)
-                        .enableOnly("controller-manager")
-                        .start()) {
+                KaptanCluster.builder().nodes(1).enableOnly("controller-manager").start()) {
             assertThat(cluster.components()).doesNotContain("scheduler");
             createWeb(cluster);
 
@@ -274,10 +399,7 @@ class KaptanClusterTest {
                 .hasMessageStartingWith("two plugins are named RequireOwnerLabel");
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() ->
-                            KaptanCluster.builder()
-                                    .simulatedNodes(1)
-                                    .port(taken.getLocalPort())
-                                    .start())
+                            KaptanCluster.builder().nodes(1).port(taken.getLocalPort()).start())
                     .isInstanceOf(StartupException.class)
                     .hasMessage("api-gateway did not start: Address already in use");
         }

@@ -7,8 +7,8 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.process.OperatorProgram;
 import dev.kaptan.exploration.process.OutputTail;
@@ -27,6 +27,7 @@ import dev.kaptan.exploration.timeline.TimelineEntry;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,8 +58,9 @@ public record OperatorExploration(
         public TestCluster start(int port, PodScript script) {
             return new TestCluster(
                     clock -> InMemoryServerSettings.of(clock, port, true).with(release),
-                    KaptanCluster.builder().simulatedNodes(nodes).disable(disabled),
-                    script);
+                    KaptanCluster.builder().nodes(nodes).disable(disabled),
+                    script,
+                    Clock.systemUTC());
         }
     }
 

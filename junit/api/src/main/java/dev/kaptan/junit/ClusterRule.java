@@ -1,8 +1,8 @@
 package dev.kaptan.junit;
 
 /**
- * A fault, container behavior or route that is in effect. It ends when it is closed, with the test
- * method that created it, or else with the cluster.
+ * A container behavior or route that is in effect. It ends when it is closed, with the test method
+ * that created it, or else with the cluster.
  */
 public interface ClusterRule extends AutoCloseable {
 

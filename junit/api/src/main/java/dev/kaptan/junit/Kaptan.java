@@ -1,9 +1,12 @@
 package dev.kaptan.junit;
 
+import dev.kaptan.fault.Fault;
+import dev.kaptan.fault.InjectedFault;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ContainerRule;
 import dev.kaptan.junit.internal.IsolatedRuntime;
 import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.junit.internal.SharedLibraries;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -81,19 +84,12 @@ public final class Kaptan implements AutoCloseable {
      */
     public static Kaptan start(KaptanOptions options) {
         var provider = IsolatedRuntime.provider();
-        if (!options.containers) {
-            return new Kaptan(
-                    provider.start(
-                            options.nodes,
-                            options.rbac,
-                            options.disabled,
-                            options.kubernetesVersion,
-                            options.ipFamily,
-                            options.file,
-                            options.passphrase),
-                    null);
+        var settings = options.settings();
+        if (!options.hasContainers()) {
+            settings.plugins().forEach(SharedLibraries::requireShared);
+            return new Kaptan(provider.start(settings), null);
         }
-        var container = ClusterContainer.start(options);
+        var container = ClusterContainer.start(settings);
         try {
             return new Kaptan(provider.connect(container.kubeconfig()), container.stop());
         } catch (RuntimeException e) {
@@ -204,7 +200,8 @@ public final class Kaptan implements AutoCloseable {
     /**
      * Returns the cluster's clock. Give it to an operator, so that {@link #advance} affects it too.
      *
-     * @return a UTC clock that shows the system time plus everything added by {@link #advance}
+     * @return a UTC clock that shows the time of {@link KaptanOptions#withClock} plus everything
+     *     added by {@link #advance}
      */
     public Clock clock() {
         return backend.clock();
@@ -243,19 +240,9 @@ public final class Kaptan implements AutoCloseable {
      * @return the fault in effect
      */
     public InjectedFault inject(Fault fault) {
-        var registration = backend.inject(fault.spec);
-        closeWithTest(registration);
-        return new InjectedFault() {
-            @Override
-            public int hits() {
-                return registration.hits();
-            }
-
-            @Override
-            public void close() {
-                registration.close();
-            }
-        };
+        var injected = backend.inject(fault.spec());
+        closeWithTest(injected);
+        return injected;
     }
 
     /**

@@ -1,11 +1,17 @@
 package dev.kaptan.junit;
 
+import dev.kaptan.junit.internal.ClusterSettings;
+import dev.kaptan.plugin.Plugin;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The options of a cluster. Instances are immutable.
@@ -19,40 +25,59 @@ import java.util.Set;
 public final class KaptanOptions {
 
     /** One node, RBAC enforced, and all components running. */
-    public static final KaptanOptions DEFAULT =
-            new KaptanOptions(1, true, Set.of(), "", "ipv4", false, null, null);
+    public static final KaptanOptions DEFAULT = new KaptanOptions(new Values());
 
     private static final int MAX_NODES = 1000;
 
-    final int nodes;
-    final boolean rbac;
-    final Set<String> disabled;
+    /** Changed only before a final field refers to it. */
+    private static final class Values implements Cloneable {
+        int nodes = 1;
+        boolean rbac = true;
+        Set<String> disabled = Set.of();
+        String kubernetesVersion = "";
+        String ipFamily = "ipv4";
+        boolean containers;
+        @Nullable Path file;
+        @Nullable String passphrase;
+        Clock clock = Clock.systemUTC();
+        List<Object> plugins = List.of();
 
-    /** Empty for the latest release. */
-    final String kubernetesVersion;
+        Values copy() {
+            try {
+                return (Values) clone();
+            } catch (CloneNotSupportedException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
 
-    final String ipFamily;
-    final boolean containers;
-    final @Nullable Path file;
-    final @Nullable String passphrase;
+    private final Values values;
 
-    private KaptanOptions(
-            int nodes,
-            boolean rbac,
-            Set<String> disabled,
-            String kubernetesVersion,
-            String ipFamily,
-            boolean containers,
-            @Nullable Path file,
-            @Nullable String passphrase) {
-        this.file = file;
-        this.passphrase = passphrase;
-        this.ipFamily = ipFamily;
-        this.containers = containers;
-        this.nodes = nodes;
-        this.rbac = rbac;
-        this.disabled = disabled;
-        this.kubernetesVersion = kubernetesVersion;
+    private KaptanOptions(Values values) {
+        this.values = values;
+    }
+
+    private KaptanOptions with(Consumer<Values> change) {
+        var copy = values.copy();
+        change.accept(copy);
+        return new KaptanOptions(copy);
+    }
+
+    boolean hasContainers() {
+        return values.containers;
+    }
+
+    ClusterSettings settings() {
+        return new ClusterSettings(
+                values.nodes,
+                values.rbac,
+                values.disabled,
+                values.kubernetesVersion,
+                values.ipFamily,
+                values.file,
+                values.passphrase,
+                values.clock,
+                values.plugins);
     }
 
     /**
@@ -66,8 +91,7 @@ public final class KaptanOptions {
         if (nodes < 0 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
         }
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+        return with(copy -> copy.nodes = nodes);
     }
 
     /**
@@ -79,8 +103,10 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions from(Path file) {
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, null);
+        return with(copy -> {
+            copy.file = file;
+            copy.passphrase = null;
+        });
     }
 
     /**
@@ -91,8 +117,10 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions from(Path file, String passphrase) {
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+        return with(copy -> {
+            copy.file = file;
+            copy.passphrase = passphrase;
+        });
     }
 
     /**
@@ -102,8 +130,7 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withRbac(boolean rbac) {
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+        return with(copy -> copy.rbac = rbac);
     }
 
     /**
@@ -115,8 +142,7 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withKubernetesVersion(String kubernetesVersion) {
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+        return with(copy -> copy.kubernetesVersion = kubernetesVersion);
     }
 
     /**
@@ -127,30 +153,51 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withIpFamily(String ipFamily) {
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+        return with(copy -> copy.ipFamily = ipFamily);
     }
 
     /**
      * Switches components off, for tests that write a status themselves. An unknown name makes
      * {@link Kaptan#start(KaptanOptions)} fail with a list of the valid ones.
      *
-     * @param components {@code scheduler}, {@code kubelet}, or controllers as
+     * @param components {@code scheduler}, {@code kubelet}, plugins, or controllers as
      *     kube-controller-manager names them, such as {@code deployment-controller}
      * @return the changed options
      */
-    public KaptanOptions without(String... components) {
-        var all = new HashSet<>(disabled);
+    public KaptanOptions disable(String... components) {
+        var all = new HashSet<>(values.disabled);
         all.addAll(List.of(components));
-        return new KaptanOptions(
-                nodes,
-                rbac,
-                Set.copyOf(all),
-                kubernetesVersion,
-                ipFamily,
-                containers,
-                file,
-                passphrase);
+        return with(copy -> copy.disabled = Set.copyOf(all));
+    }
+
+    /**
+     * Sets the clock that the cluster follows, to which {@link Kaptan#advance} adds. While it
+     * stands still, so do all timers, including those of retries.
+     *
+     * @param clock the default is the system clock
+     * @return the changed options
+     */
+    public KaptanOptions withClock(Clock clock) {
+        return with(copy -> copy.clock = clock);
+    }
+
+    /**
+     * Adds plugins. The test needs the dependency {@code dev.kaptan:kaptan-plugin-api} with Jackson
+     * 3.1 or newer, and for scheduler plugins and controllers also fabric8 8. Otherwise {@link
+     * Kaptan#start(KaptanOptions)} fails.
+     *
+     * @param plugins those of one kind are called in this order
+     * @return the changed options
+     */
+    public KaptanOptions withPlugins(Plugin... plugins) {
+        return withPluginObjects(List.<Object>of((Object[]) plugins));
+    }
+
+    /** Has no type of the plugin API, which most tests cannot load. */
+    KaptanOptions withPluginObjects(List<Object> plugins) {
+        var all = new ArrayList<>(values.plugins);
+        all.addAll(plugins);
+        return with(copy -> copy.plugins = List.copyOf(all));
     }
 
     /**
@@ -165,7 +212,6 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withContainers(boolean containers) {
-        return new KaptanOptions(
-                nodes, rbac, disabled, kubernetesVersion, ipFamily, containers, file, passphrase);
+        return with(copy -> copy.containers = containers);
     }
 }

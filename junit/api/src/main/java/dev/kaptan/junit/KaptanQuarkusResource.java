@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>It takes three optional init arguments: {@code nodes}, and the comma-separated lists {@code
- * without} and {@code manifests}. They mean the same as in {@link KaptanTest} and {@link
+ * disable} and {@code manifests}. They mean the same as in {@link KaptanTest} and {@link
  * Manifests}.
  */
 public final class KaptanQuarkusResource implements QuarkusTestResourceLifecycleManager {
@@ -42,7 +42,7 @@ public final class KaptanQuarkusResource implements QuarkusTestResourceLifecycle
         var options =
                 KaptanOptions.DEFAULT
                         .withNodes(Integer.parseInt(arguments.getOrDefault("nodes", "1")))
-                        .without(list("without"));
+                        .disable(list("disable"));
         var started = Kaptan.start(options);
         cluster = started;
         started.beforeClose(DefaultClientConfig.attach(started)::close);

@@ -1,5 +1,7 @@
 package dev.kaptan.junit;
 
+import dev.kaptan.plugin.Plugin;
+
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.lang.annotation.Documented;
@@ -81,11 +83,26 @@ public @interface KaptanTest {
     String from() default "";
 
     /**
-     * See {@link KaptanOptions#without}.
+     * See {@link KaptanOptions#disable}.
      *
      * @return the components that do not run, such as {@code deployment-controller}
      */
-    String[] without() default {};
+    String[] disable() default {};
+
+    /**
+     * See {@link KaptanOptions#withPlugins}. Each cluster gets new instances.
+     *
+     * @return classes with a constructor that has no parameters
+     */
+    Class<? extends Plugin>[] plugins() default {};
+
+    /**
+     * See {@link KaptanOptions#withClock}.
+     *
+     * @return the time at which the cluster's clock starts, such as {@code 2030-01-01T00:00:00Z};
+     *     empty for the system clock
+     */
+    String clock() default "";
 
     /**
      * See {@link KaptanOptions#withContainers}.

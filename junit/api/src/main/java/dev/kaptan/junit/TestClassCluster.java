@@ -2,10 +2,17 @@ package dev.kaptan.junit;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -85,7 +92,9 @@ final class TestClassCluster {
                                     .withContainers(requested.containers())
                                     .withKubernetesVersion(requested.kubernetesVersion())
                                     .withIpFamily(requested.ipFamily())
-                                    .without(requested.without()));
+                                    .withClock(clock())
+                                    .withPluginObjects(plugins())
+                                    .disable(requested.disable()));
             cluster = running;
             redirection = DefaultClientConfig.attach(running);
             try {
@@ -98,6 +107,29 @@ final class TestClassCluster {
             throw manifestFailure;
         }
         return running;
+    }
+
+    private Clock clock() {
+        var system = Clock.systemUTC();
+        try {
+            return requested.clock().isEmpty()
+                    ? system
+                    : Clock.offset(
+                            system,
+                            Duration.between(system.instant(), Instant.parse(requested.clock())));
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    "clock must be a time such as 2030-01-01T00:00:00Z, not " + requested.clock(),
+                    e);
+        }
+    }
+
+    private List<Object> plugins() {
+        var plugins = new ArrayList<Object>();
+        for (Class<?> type : requested.plugins()) {
+            plugins.add(ReflectionSupport.newInstance(type));
+        }
+        return plugins;
     }
 
     private KaptanOptions baseOptions() {

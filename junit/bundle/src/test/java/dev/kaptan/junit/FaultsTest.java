@@ -3,6 +3,7 @@ package dev.kaptan.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.fault.Fault;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;

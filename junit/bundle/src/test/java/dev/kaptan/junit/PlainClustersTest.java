@@ -119,7 +119,7 @@ class PlainClustersTest {
 
     @Test
     void anUnknownComponentIsRejectedWithTheValidNames() {
-        assertThatThrownBy(() -> Kaptan.start(KaptanOptions.DEFAULT.without("deployment")))
+        assertThatThrownBy(() -> Kaptan.start(KaptanOptions.DEFAULT.disable("deployment")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll(
                         "there is no component 'deployment'", "kubelet", "deployment-controller");
@@ -134,7 +134,7 @@ class PlainClustersTest {
         "job-controller,3,3,3"
     })
     void aDeploymentStopsAtTheComponentThatIsOff(String off, int created, int bound, int running) {
-        try (var cluster = Kaptan.start(KaptanOptions.DEFAULT.without(off))) {
+        try (var cluster = Kaptan.start(KaptanOptions.DEFAULT.disable(off))) {
             cluster.apply("web.yaml", "default");
             cluster.awaitIdle();
             var pods = cluster.client(KubernetesClient.class).pods().list().getItems();

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.kaptan.fault.Fault;
 import dev.kaptan.junit.ContainerBehavior;
 import dev.kaptan.junit.Containers;
 import dev.kaptan.junit.ExecOutput;
-import dev.kaptan.junit.Fault;
 import dev.kaptan.junit.Kaptan;
 import dev.kaptan.junit.KaptanTest;
 import dev.kaptan.junit.Manifests;

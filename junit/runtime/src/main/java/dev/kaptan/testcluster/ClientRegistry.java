@@ -2,8 +2,8 @@ package dev.kaptan.testcluster;
 
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
-import dev.kaptan.exploration.gateway.Caller;
-import dev.kaptan.exploration.gateway.RequestInterceptor;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;

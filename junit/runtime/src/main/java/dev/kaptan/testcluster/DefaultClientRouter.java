@@ -6,8 +6,8 @@ import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.junit.internal.Registration;
 
 import org.jspecify.annotations.Nullable;
@@ -92,7 +92,7 @@ final class DefaultClientRouter implements RequestHandler {
             standIn =
                     new TestCluster(
                             clock -> InMemoryServerSettings.of(clock, 6443, true),
-                            KaptanCluster.builder().simulatedNodes(1));
+                            KaptanCluster.builder().nodes(1));
             standIn.enableComponents();
         }
         return standIn;

@@ -3,20 +3,22 @@ package dev.kaptan.testcluster;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.cluster.intercept.FaultInjector;
+import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.exploration.gateway.AccessRecorder;
 import dev.kaptan.exploration.timeline.TimelineRenderer;
+import dev.kaptan.fault.InjectedFault;
+import dev.kaptan.fault.internal.FaultSpec;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ContainerRule;
 import dev.kaptan.junit.internal.ExploredTest;
-import dev.kaptan.junit.internal.FaultRegistration;
-import dev.kaptan.junit.internal.FaultSpec;
 import dev.kaptan.junit.internal.ManifestText;
 import dev.kaptan.junit.internal.Registration;
-import dev.kaptan.testcluster.fault.FaultInjector;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
 import dev.kaptan.testcluster.node.ContainerRules;
-import dev.kaptan.testcluster.rbac.RbacRecorder;
+import dev.kaptan.testcluster.rbac.RoleGenerator;
 import dev.kaptan.testcluster.report.ClusterReport;
 
 import org.jspecify.annotations.Nullable;
@@ -31,16 +33,13 @@ final class JunitCluster implements ClusterBackend {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How long other operations wait for the cluster to be idle before they go on regardless. */
-    private static final Duration BRIEF_IDLE_TIMEOUT = Duration.ofSeconds(2);
-
     private final TestCluster cluster;
     private final ContainerRules containerRules;
     private final HttpListener listener;
     private final String url;
     private final DefaultClientRouter defaultClients;
     private final ClientRegistry clients = new ClientRegistry();
-    private final RbacRecorder rbac = new RbacRecorder();
+    private final AccessRecorder accesses = new AccessRecorder();
     private final FaultInjector faults;
 
     JunitCluster(
@@ -53,8 +52,8 @@ final class JunitCluster implements ClusterBackend {
         this.listener = listener;
         this.defaultClients = defaultClients;
         url = listener.url();
-        faults = new FaultInjector(cluster.gateway().watches(), cluster.timeline());
-        cluster.gateway().add(rbac);
+        faults = new FaultInjector(cluster.gateway().watches(), cluster.timeline()::note);
+        cluster.gateway().add(accesses);
         cluster.gateway().add(faults);
         cluster.store().startRecording();
         listener.start(clients.router(cluster::handler));
@@ -112,12 +111,7 @@ final class JunitCluster implements ClusterBackend {
 
     @Override
     public void advance(Duration by) {
-        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
-        cluster.clock().advance(by);
-        if (cluster.hasComponents()) {
-            cluster.nodes().resync();
-        }
-        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
+        cluster.advance(by);
     }
 
     @Override
@@ -134,14 +128,14 @@ final class JunitCluster implements ClusterBackend {
     }
 
     @Override
-    public FaultRegistration inject(FaultSpec fault) {
+    public InjectedFault inject(FaultSpec fault) {
         return faults.inject(fault);
     }
 
     @Override
     public Registration simulate(ContainerRule rule) {
         var nodes = cluster.nodes();
-        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT); // a container that is starting would miss the rule
+        cluster.awaitIdle(IdleWait.BRIEF); // a container that is starting would miss the rule
         return containerRules.add(rule, nodes);
     }
 
@@ -162,12 +156,12 @@ final class JunitCluster implements ClusterBackend {
 
     @Override
     public String requiredRbac(String client) {
-        return rbac.roles(client);
+        return RoleGenerator.roles(accesses, client);
     }
 
     @Override
     public String report(String namespace) {
-        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
+        cluster.awaitIdle(IdleWait.BRIEF);
         return ClusterReport.of(
                 cluster.store()
                         .objects()

@@ -8,15 +8,13 @@ import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
+import dev.kaptan.junit.internal.ClusterSettings;
 import dev.kaptan.junit.internal.ExplorationBackend;
 import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.RunSettings;
+import dev.kaptan.plugin.Plugin;
+import dev.kaptan.plugin.controller.ControllerPlugin;
 import dev.kaptan.testcluster.node.ContainerRules;
-
-import org.jspecify.annotations.Nullable;
-
-import java.nio.file.Path;
-import java.util.Set;
 
 /** The entry point that kaptan-junit calls across its class loader boundary. */
 public final class JunitClusterProvider implements ClusterProvider {
@@ -24,22 +22,21 @@ public final class JunitClusterProvider implements ClusterProvider {
     private final DefaultClientRouter defaultClients = new DefaultClientRouter();
 
     @Override
-    public ClusterBackend start(
-            int nodes,
-            boolean rbac,
-            Set<String> disabled,
-            String kubernetesVersion,
-            String ipFamily,
-            @Nullable Path file,
-            @Nullable String passphrase) {
-        var family = ClusterIpFamily.parse(ipFamily);
+    public ClusterBackend start(ClusterSettings settings) {
+        var family = ClusterIpFamily.parse(settings.ipFamily());
         var release =
-                kubernetesVersion.isEmpty()
+                settings.kubernetesVersion().isEmpty()
                         ? KubernetesRelease.DEFAULT
-                        : KubernetesRelease.parse(kubernetesVersion);
-        var builder = KaptanCluster.builder().simulatedNodes(nodes).disable(disabled);
+                        : KubernetesRelease.parse(settings.kubernetesVersion());
+        var plugins = settings.plugins().stream().map(Plugin.class::cast).toList();
+        var builder =
+                KaptanCluster.builder()
+                        .nodes(settings.nodes())
+                        .disable(settings.disabled())
+                        .plugins(plugins);
+        var file = settings.file();
         if (file != null) {
-            builder.from(file, passphrase);
+            builder.from(file, settings.passphrase());
         }
         var containerRules = new ContainerRules();
         var listener = HttpListener.onLoopback();
@@ -47,14 +44,16 @@ public final class JunitClusterProvider implements ClusterProvider {
             var cluster =
                     new TestCluster(
                             clock ->
-                                    InMemoryServerSettings.of(clock, listener.port(), rbac)
+                                    InMemoryServerSettings.of(
+                                                    clock, listener.port(), settings.rbac())
                                             .with(release)
                                             .with(family),
                             builder,
-                            containerRules);
+                            containerRules,
+                            settings.clock());
             cluster.enableComponents();
-            if (file != null) {
-                cluster.nodes(); // no request will ask for the components that its objects need
+            if (file != null || plugins.stream().anyMatch(ControllerPlugin.class::isInstance)) {
+                cluster.nodes(); // no request will ask for the components that these need
             }
             return new JunitCluster(cluster, containerRules, listener, defaultClients);
         } catch (RuntimeException | Error failure) {

@@ -1,9 +1,9 @@
 package dev.kaptan.testcluster;
 
 import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.fault.Fault;
-import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.run.EvenSample;
 import dev.kaptan.exploration.run.Explorer;

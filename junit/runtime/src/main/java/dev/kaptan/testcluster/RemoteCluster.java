@@ -5,12 +5,12 @@ import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
-import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.fault.InjectedFault;
+import dev.kaptan.fault.internal.FaultSpec;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ContainerRule;
 import dev.kaptan.junit.internal.ExploredTest;
-import dev.kaptan.junit.internal.FaultRegistration;
-import dev.kaptan.junit.internal.FaultSpec;
 import dev.kaptan.junit.internal.ManifestText;
 import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.testcluster.http.RemoteServer;
@@ -160,7 +160,7 @@ final class RemoteCluster implements ClusterBackend {
     }
 
     @Override
-    public FaultRegistration inject(FaultSpec fault) {
+    public InjectedFault inject(FaultSpec fault) {
         throw unsupported("inject");
     }
 

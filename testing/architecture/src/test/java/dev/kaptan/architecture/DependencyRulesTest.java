@@ -138,10 +138,14 @@ class DependencyRulesTest {
     void theJunitBridgeHasOnlyJdkTypes() {
         classes()
                 .that()
-                .resideInAPackage("dev.kaptan.junit.internal..")
+                .resideInAnyPackage("dev.kaptan.junit.internal..", "dev.kaptan.fault..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("dev.kaptan.junit.internal..", "java..", "org.jspecify..")
+                .resideInAnyPackage(
+                        "dev.kaptan.junit.internal..",
+                        "dev.kaptan.fault..",
+                        "java..",
+                        "org.jspecify..")
                 .because("the cluster's class loader sees nothing else of a test's class path")
                 .check(kaptan);
     }

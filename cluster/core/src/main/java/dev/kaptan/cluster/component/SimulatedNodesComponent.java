@@ -7,6 +7,8 @@ import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.service.Cleanups;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Clock;
@@ -64,6 +66,7 @@ public final class SimulatedNodesComponent implements Component {
                         connection.queues().delayer());
         var nodes = stop.own(new SimulatedNodes(names, Map.of(), family, informers, context));
         stop.add(informers);
+        deleteSurplusNodes(connection.client());
         nodes.register(true);
         if (script != null) {
             nodes.runPods();
@@ -71,6 +74,20 @@ public final class SimulatedNodesComponent implements Component {
         informers.start();
         running = nodes;
         return connection.status(NAME, informers, nodes::isIdle);
+    }
+
+    /** An earlier run on the same store may have had more, whose Pods would never be replaced. */
+    private void deleteSurplusNodes(KubernetesClient client) {
+        for (var node : client.nodes().list().getItems()) {
+            var name = node.getMetadata().getName();
+            var info = node.getStatus() == null ? null : node.getStatus().getNodeInfo();
+            if (name.matches("node-\\d+")
+                    && !names.contains(name)
+                    && info != null
+                    && String.valueOf(info.getContainerRuntimeVersion()).startsWith("simulated:")) {
+                client.resource(node).delete();
+            }
+        }
     }
 
     /** Returns the nodes, or null if they have not started. */

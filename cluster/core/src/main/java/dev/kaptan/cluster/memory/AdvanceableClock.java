@@ -16,7 +16,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The system clock plus the offset that the test has added. Timers follow this clock, so {@link
+ * Another clock plus the offset that the test has added. Timers follow this clock, so {@link
  * #advance} immediately fires those that become due.
  */
 public final class AdvanceableClock extends Clock implements DelayScheduler, AutoCloseable {
@@ -26,6 +26,8 @@ public final class AdvanceableClock extends Clock implements DelayScheduler, Aut
     /** The longest delay of a timer that counts as unfinished work, such as a retry or a batch. */
     private static final Duration SHORT_DELAY = Duration.ofSeconds(1);
 
+    private static final Duration BASE_POLL_INTERVAL = Duration.ofMillis(20);
+
     private record Timer(Instant due, long order, boolean isShort, Runnable task) {}
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -33,18 +35,25 @@ public final class AdvanceableClock extends Clock implements DelayScheduler, Aut
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparingLong(Timer::order));
     private final Thread thread;
+    private final InstantSource base;
     private volatile Duration offset = Duration.ZERO;
     private long order;
     private boolean firing;
 
-    /** Starts the timer thread. */
+    /** Starts the timer thread of a clock that follows the system's. */
     public AdvanceableClock() {
+        this(Clock.systemUTC());
+    }
+
+    /** Starts the timer thread. The base may stand still or jump. */
+    public AdvanceableClock(InstantSource base) {
+        this.base = base;
         thread = Thread.ofPlatform().daemon().name("kaptan-timers").start(this::run);
     }
 
     @Override
     public Instant instant() {
-        return Instant.now().plus(offset);
+        return base.instant().plus(offset);
     }
 
     /**
@@ -133,10 +142,11 @@ public final class AdvanceableClock extends Clock implements DelayScheduler, Aut
         }
     }
 
-    /** Returns the nanoseconds until the due time, capped at one day to avoid overflow. */
+    /** Returns how long to wait for a timer. Only the system clock keeps pace with that wait. */
     private long nanosUntil(Instant due) {
+        var limit = base.equals(Clock.systemUTC()) ? Duration.ofDays(1) : BASE_POLL_INTERVAL;
         var left = Duration.between(instant(), due);
-        return (left.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1) : left).toNanos();
+        return (left.compareTo(limit) > 0 ? limit : left).toNanos();
     }
 
     @Override

@@ -39,8 +39,13 @@ public final class HttpsEndpoint implements AutoCloseable {
      * @throws UncheckedIOException if the port is in use
      */
     public HttpsEndpoint(int port, Function<CertificateAuthenticator, RequestHandler> handler) {
+        this(port, CertificateAuthority.signingKey(), handler);
+    }
+
+    /** Like the other constructor, with the keys of the CA. */
+    HttpsEndpoint(
+            int port, KeyPair keys, Function<CertificateAuthenticator, RequestHandler> handler) {
         var now = Instant.now();
-        var keys = CertificateAuthority.signingKey();
         authority =
                 new CertificateAuthority(
                         X509Certificates.selfSigned("kaptan-ca", keys, now), keys.getPrivate());

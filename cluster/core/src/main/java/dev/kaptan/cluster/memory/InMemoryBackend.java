@@ -1,6 +1,7 @@
 package dev.kaptan.cluster.memory;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
+import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.server.HandlerChain;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
@@ -10,6 +11,7 @@ import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.engine.server.exchange.StatusWriter;
 import dev.kaptan.api.engine.server.inprocess.InProcessAdapter;
+import dev.kaptan.api.engine.server.metrics.DeferredMeters;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.webhook.WebhookClient;
@@ -20,15 +22,20 @@ import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.cluster.component.Backend;
 import dev.kaptan.cluster.component.Component;
 import dev.kaptan.cluster.component.ComponentClients;
+import dev.kaptan.cluster.component.ControllerManagerComponent;
+import dev.kaptan.cluster.component.SchedulerComponent;
 import dev.kaptan.cluster.component.ServiceSetup;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
-import dev.kaptan.cluster.component.Telemetry;
+import dev.kaptan.cluster.intercept.FaultInjector;
+import dev.kaptan.cluster.intercept.OpenWatches;
+import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.snapshot.ExportedObjects;
 import dev.kaptan.controller.ControllerSettings;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.fault.Fault;
+import dev.kaptan.fault.InjectedFault;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.scheduler.config.SchedulerConfig;
@@ -41,10 +48,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import java.security.KeyPair;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -52,13 +63,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * The backend of tests and embedded clusters: a store in the heap, an API server without Spring,
- * and simulated nodes. Its components call the API server as the administrator. Thread-safe.
+ * The backend of tests and embedded clusters: a store in the heap or a persistent one, an API
+ * server without Spring, and simulated nodes. Its components call the API server as the
+ * administrator. Thread-safe.
  */
 public final class InMemoryBackend implements Backend {
 
+    /** What {@link #busy} returns if only short timers are left. */
+    public static final List<String> WAITING_FOR_TIMERS = List.of("retry timers");
+
+    private static final Logger LOG = LoggerFactory.getLogger(InMemoryBackend.class);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(5);
 
     /** How long a request waits for an API server that is starting. */
@@ -79,6 +96,10 @@ public final class InMemoryBackend implements Backend {
     private final BackendForwarder forwarder;
     private volatile CompletableFuture<InMemoryApiServer> server = new CompletableFuture<>();
     private volatile @Nullable SimulatedNodesComponent nodes;
+    private final FaultInjector faults =
+            new FaultInjector(new OpenWatches(), (client, hit) -> LOG.info("{}: {}", client, hit));
+    private volatile Embedding embedding = Embedding.NONE;
+    private @Nullable KeyPair authorityKeys;
     private int httpsPort;
     private @Nullable HttpsEndpoint endpoint;
     private boolean closed;
@@ -105,6 +126,11 @@ public final class InMemoryBackend implements Backend {
     /** Has the API server listen on a port from its start, rather than on any once it is asked. */
     public synchronized void listenOn(int port) {
         httpsPort = port;
+    }
+
+    /** Uses an application's store, meters and pages. Call this before the start. */
+    public void embed(Embedding other) {
+        embedding = other;
     }
 
     /** Adds the objects of an export and adopts its Service ranges. Call this before the start. */
@@ -161,12 +187,24 @@ public final class InMemoryBackend implements Backend {
     private InMemoryApiServer startServer(Plugins plugins, Cleanups stop) {
         CarrierStarvationGuard.start();
         var webhooks = instrumentation.webhooks(stop.own(new WebhookClient()));
+        var meters = embedding.newMeters();
+        stop.add(meters::clear);
+        var served =
+                embedding.meters() == null
+                        ? new DeferredMeters(null)
+                        : DeferredMeters.exportedTo(meters);
+        var persistent = embedding.store();
+        var store = persistent == null ? memory : adoptKeys(stop.own(persistent.apply(meters)));
         var started =
                 stop.own(
                         new InMemoryApiServer(
-                                settings.with(plugins), instrumentation.store(memory), webhooks));
+                                settings.with(plugins),
+                                instrumentation.store(store),
+                                webhooks,
+                                served,
+                                embedding.publicPaths()));
         // A plugin or an export may add roles, which other clusters must not get.
-        if (plugins.all().isEmpty() && !loaded) {
+        if (plugins.all().isEmpty() && !loaded && persistent == null) {
             BootstrapObjectCache.fillFrom(memory);
         }
         synchronized (this) {
@@ -178,6 +216,17 @@ public final class InMemoryBackend implements Backend {
         stop.add(() ->
                 server = CompletableFuture.failedFuture(new IllegalStateException("stopped")));
         return started;
+    }
+
+    private synchronized KeyValueStore adoptKeys(KeyValueStore persistent) {
+        var keys = new StoredKeys(persistent);
+        var tokens = keys.named("service-accounts");
+        settings =
+                settings.with(
+                        new ApiServerConfig.ServiceAccountKeys(
+                                tokens.getPrivate(), tokens.getPublic(), InMemoryApiServer.ISSUER));
+        authorityKeys = keys.named("ca");
+        return persistent;
     }
 
     /**
@@ -255,15 +304,26 @@ public final class InMemoryBackend implements Backend {
 
     @Override
     public KubernetesClient openAdminClient() {
+        return openAdminClient("kaptan", "test");
+    }
+
+    /** Opens a client of the administrator, which faults select by a name. */
+    public KubernetesClient openAdminClient(String userAgent, String name) {
         var client =
                 openClient(
-                        "kaptan", handler(InMemoryApiServer.ADMINISTRATOR, RequestDecorator.NONE));
+                        userAgent,
+                        handler(
+                                InMemoryApiServer.ADMINISTRATOR,
+                                faults.decorator(request -> name)));
         client.getConfiguration().setNamespace("default");
         return client;
     }
 
     @Override
     public String kubeconfig() {
+        if (embedding.store() != null) {
+            server(); // reads the keys of the CA
+        }
         return endpoint().kubeconfig();
     }
 
@@ -272,7 +332,16 @@ public final class InMemoryBackend implements Backend {
             throw new IllegalStateException("the cluster is closed");
         }
         if (endpoint == null) {
-            endpoint = new HttpsEndpoint(httpsPort, certificates -> handler(certificates, true));
+            var decorator = faults.decorator(request -> request.user().name());
+            endpoint =
+                    new HttpsEndpoint(
+                            httpsPort,
+                            Objects.requireNonNullElseGet(
+                                    authorityKeys, CertificateAuthority::signingKey),
+                            certificates ->
+                                    handler(
+                                            api -> api.authenticating(certificates, true),
+                                            decorator));
         }
         return endpoint;
     }
@@ -313,7 +382,7 @@ public final class InMemoryBackend implements Backend {
                                                         SimulatedNodes.POD_RANGE,
                                                         SimulatedNodes.IPV6_POD_RANGE)),
                                 IpPrefix.parseOnePerFamily(
-                                        family().serviceRanges(Ipv4Cidr.parse("192.0.2.0/24"))),
+                                        family().serviceRanges(IpPrefix.parseIpv4("192.0.2.0/24"))),
                                 null),
                         null,
                         null,
@@ -323,7 +392,8 @@ public final class InMemoryBackend implements Backend {
                         settings.apis().servesPods(),
                         Set.of(),
                         Plugins.NONE);
-        return new ServiceSetup<>(controllers, null, Telemetry.none());
+        return new ServiceSetup<>(
+                controllers, null, embedding.telemetry(ControllerManagerComponent.NAME));
     }
 
     /** Shortens the scheduler's backoff, which a test would have to sit out in real time. */
@@ -340,7 +410,7 @@ public final class InMemoryBackend implements Backend {
                 new SchedulerSettings(config, standard.parallelBindings(), Plugins.NONE)
                         .with(plugins),
                 null,
-                Telemetry.none());
+                embedding.telemetry(SchedulerComponent.NAME));
     }
 
     @Override
@@ -358,8 +428,50 @@ public final class InMemoryBackend implements Backend {
         return memory;
     }
 
+    /** Injects a fault into the requests of the administrator's clients and of HTTPS clients. */
+    public InjectedFault inject(Fault fault) {
+        return faults.inject(fault.spec());
+    }
+
+    /**
+     * Advances the clock. It waits for the cluster before and after, because a controller starts a
+     * timer only when it observes a change.
+     */
+    public void advance(Duration by, Supplier<List<String>> busy) {
+        IdleWait.poll(busy, IdleWait.BRIEF);
+        clock.advance(by);
+        var running = nodes == null ? null : nodes.nodes();
+        if (running != null) {
+            running.resync();
+        }
+        IdleWait.poll(busy, IdleWait.BRIEF);
+    }
+
+    /**
+     * Returns what has work to do. Work moves from the store through watches and queues to requests
+     * and timers. Two scans in that order, with no request in between, cannot both miss it.
+     *
+     * @param components returns the components that are busy
+     */
+    public List<String> busy(Supplier<List<String>> components) {
+        long activity = activity();
+        var busy = scan(components);
+        if (busy.isEmpty()) {
+            busy = scan(components);
+        }
+        return busy.isEmpty() && activity != activity() ? List.of("requests") : busy;
+    }
+
+    private List<String> scan(Supplier<List<String>> components) {
+        if (!memory.isIdle() || !transport.isIdle()) {
+            return List.of("informers");
+        }
+        var busy = components.get();
+        return busy.isEmpty() && !clock.isIdle() ? WAITING_FOR_TIMERS : busy;
+    }
+
     /** Returns a number that grows with every write and every in-process request. */
-    public long activity() {
+    private long activity() {
         return memory.currentRevision() + transport.requests();
     }
 
@@ -368,12 +480,7 @@ public final class InMemoryBackend implements Backend {
         return memory.isIdle();
     }
 
-    /** Returns whether every in-process watcher has read all of its events. */
-    public boolean areWatchesIdle() {
-        return transport.isIdle();
-    }
-
-    /** Discards all data. */
+    /** Discards the data that is only in memory. */
     @Override
     public void close() {
         server.completeExceptionally(new IllegalStateException("the cluster is closed"));

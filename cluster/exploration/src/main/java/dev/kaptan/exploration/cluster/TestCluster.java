@@ -12,10 +12,11 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.cluster.memory.AdvanceableClock;
+import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
-import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.gateway.ClusterGateway;
 import dev.kaptan.exploration.timeline.RecordingStore;
 import dev.kaptan.exploration.timeline.Timeline;
@@ -31,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The preset of {@code @KaptanTest} and {@code kaptan explore}: a cluster in memory with a
@@ -40,14 +40,13 @@ import java.util.function.Supplier;
  */
 public final class TestCluster implements AutoCloseable {
 
-    private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(1);
     private static final Duration START_TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(30));
     private static final Duration FAST_FORWARD_STEP = Duration.ofMillis(100);
-    private static final List<String> WAITING_FOR_TIMERS = List.of("retry timers");
+
     private static final String JSON = "application/json";
 
-    private final AdvanceableClock clock = new AdvanceableClock();
-    private final Timeline timeline = new Timeline(clock);
+    private final AdvanceableClock clock;
+    private final Timeline timeline;
     private final WebhookRoutes webhooks = new WebhookRoutes();
     private final PodScript script;
     private final RecordingStore store;
@@ -70,15 +69,21 @@ public final class TestCluster implements AutoCloseable {
      * @throws IllegalArgumentException if it names a component that does not exist
      */
     public TestCluster(Function<Clock, InMemoryServerSettings> settings, ClusterBuilder builder) {
-        this(settings, builder, PodScript.NONE);
+        this(settings, builder, PodScript.NONE, Clock.systemUTC());
     }
 
-    /** Like the other constructor, with a script for the containers of the simulated nodes. */
+    /**
+     * Like the other constructor, with a script for the containers of the simulated nodes, and the
+     * clock that the cluster follows.
+     */
     public TestCluster(
             Function<Clock, InMemoryServerSettings> settings,
             ClusterBuilder builder,
-            PodScript script) {
+            PodScript script,
+            Clock base) {
         this.script = script;
+        clock = new AdvanceableClock(base);
+        timeline = new Timeline(clock);
         backend = new InMemoryBackend(clock, settings, new Recording());
         store = new RecordingStore(backend.store(), timeline);
         gateway = new ClusterGateway(backend::server, store, timeline, this::prepareFor);
@@ -136,7 +141,7 @@ public final class TestCluster implements AutoCloseable {
         if (components == null) {
             components =
                     CompletableFuture.runAsync(
-                            () -> poll(cluster.start()::busy, START_TIMEOUT),
+                            () -> IdleWait.poll(cluster.start()::busy, START_TIMEOUT),
                             task ->
                                     Thread.ofPlatform()
                                             .daemon()
@@ -226,10 +231,10 @@ public final class TestCluster implements AutoCloseable {
 
     /** Like {@link #awaitIdle}, but moves the clock forward instead of waiting for short timers. */
     public List<String> fastForwardToIdle(Duration timeout) {
-        return poll(
+        return IdleWait.poll(
                 () -> {
                     var busy = busy();
-                    if (busy.equals(WAITING_FOR_TIMERS)) {
+                    if (busy.equals(InMemoryBackend.WAITING_FOR_TIMERS)) {
                         clock.advance(FAST_FORWARD_STEP);
                     }
                     return busy;
@@ -239,46 +244,26 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until the components are idle, and returns what is still busy at the timeout. */
     public List<String> awaitIdle(Duration timeout) {
-        return poll(this::busy, timeout);
+        return IdleWait.poll(this::busy, timeout);
     }
 
-    private static List<String> poll(Supplier<List<String>> work, Duration timeout) {
-        long end = System.nanoTime() + timeout.toNanos();
-        var busy = work.get();
-        try {
-            while (!busy.isEmpty() && System.nanoTime() - end < 0) {
-                Thread.sleep(IDLE_POLL_INTERVAL);
-                busy = work.get();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return busy;
-    }
-
-    /**
-     * Returns what has work to do. Work moves from the store through watches and queues to requests
-     * and timers. Two scans in that order, with no request in between, cannot both miss it.
-     */
+    /** Returns what has work to do. */
     public List<String> busy() {
-        long activity = backend.activity();
-        var busy = scan();
-        if (busy.isEmpty()) {
-            busy = scan();
-        }
-        return busy.isEmpty() && activity != backend.activity() ? List.of("requests") : busy;
-    }
-
-    private List<String> scan() {
         if (!hasComponents()) {
-            return backend.isStoreIdle() ? List.of() : List.of("watch caches");
+            if (!backend.isStoreIdle()) {
+                return List.of("watch caches");
+            }
+            if (!hasComponents()) {
+                return List.of();
+            }
         }
         startComponents().join();
-        if (!backend.isStoreIdle() || !backend.areWatchesIdle()) {
-            return List.of("informers");
-        }
-        var busy = cluster.busy();
-        return busy.isEmpty() && !clock.isIdle() ? WAITING_FOR_TIMERS : busy;
+        return backend.busy(cluster::busy);
+    }
+
+    /** Advances the clock, as {@link KaptanCluster#advance} does. */
+    public void advance(Duration by) {
+        backend.advance(by, this::busy);
     }
 
     /** Ends all requests, including watches, and discards all data. */

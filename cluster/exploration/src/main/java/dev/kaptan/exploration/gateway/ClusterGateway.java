@@ -7,7 +7,12 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.exploration.timeline.Author;
+import dev.kaptan.cluster.intercept.Author;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.cluster.intercept.ClientRequest;
+import dev.kaptan.cluster.intercept.OpenWatches;
+import dev.kaptan.cluster.intercept.RequestInterceptor;
+import dev.kaptan.cluster.intercept.ResponseLostException;
 import dev.kaptan.exploration.timeline.RecordingStore;
 import dev.kaptan.exploration.timeline.Timeline;
 
@@ -73,13 +78,8 @@ public final class ClusterGateway {
 
     /** Returns the decorator for a caller's requests. */
     public RequestDecorator decorator(Caller caller) {
-        return (request, next) -> {
-            try {
-                return serve(caller, request, next);
-            } catch (ResponseLostException lost) {
-                throw new IOException(lost.getMessage(), lost);
-            }
-        };
+        return ResponseLostException.closingConnection(
+                (request, next) -> serve(caller, request, next));
     }
 
     private ApiResponse serve(Caller caller, ApiRequest request, Supplier<ApiResponse> server)
@@ -117,9 +117,7 @@ public final class ClusterGateway {
             if (request.changesObject() && !request.author().hasWritten()) {
                 timeline.unchanged(request.caller().name(), request.toString());
             }
-            return response instanceof ApiResponse.Watch watch
-                    ? new ApiResponse.Watch(watch.contentType(), watches.open(request, watch))
-                    : response;
+            return watches.relay(request, response);
         } catch (ApiException rejection) {
             if (request.isWrite() || rejection.code() == HttpURLConnection.HTTP_FORBIDDEN) {
                 timeline.rejected(

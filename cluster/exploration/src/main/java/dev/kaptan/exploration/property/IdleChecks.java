@@ -1,7 +1,7 @@
 package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.run.Goal;
 import dev.kaptan.exploration.run.RunResult;
 import dev.kaptan.exploration.run.RunSettings;

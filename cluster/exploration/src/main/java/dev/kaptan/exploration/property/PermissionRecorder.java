@@ -1,20 +1,15 @@
 package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
-import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.Caller;
-import dev.kaptan.exploration.gateway.ClientRequest;
-import dev.kaptan.plugin.authorization.RequestInfo;
+import dev.kaptan.exploration.gateway.AccessRecorder;
 
-import java.net.HttpURLConnection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -24,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class PermissionRecorder {
 
-    private final Set<RequestInfo> requests = ConcurrentHashMap.newKeySet();
+    private final AccessRecorder accesses = new AccessRecorder();
     private final Map<String, Denial> denials = Collections.synchronizedMap(new LinkedHashMap<>());
     private volatile String check = Property.PERMISSIONS.id();
 
@@ -35,22 +30,7 @@ public final class PermissionRecorder {
 
     /** Observes the cluster of a run. */
     public void attach(TestCluster cluster) {
-        cluster.gateway()
-                .add((request, next) -> {
-                    var response = next.proceed();
-                    if (response instanceof ApiResponse.Document document
-                            && document.code() == HttpURLConnection.HTTP_CREATED) {
-                        record(
-                                request,
-                                request.info().withVerb("create")); // an apply needs this verb too
-                    }
-                    return response;
-                });
-        cluster.gateway()
-                .add((request, next) -> {
-                    record(request, request.info());
-                    return next.proceed();
-                });
+        cluster.gateway().add(accesses);
         cluster.gateway()
                 .overrideDenials((request, denial) -> {
                     if (!check.equals(LifecycleChecks.NAMESPACE_CHECK)) {
@@ -71,12 +51,6 @@ public final class PermissionRecorder {
                 });
     }
 
-    private void record(ClientRequest request, RequestInfo info) {
-        if (request.caller().name().equals(Caller.OPERATOR)) {
-            requests.add(info);
-        }
-    }
-
     void beginCheck(String id) {
         check = id;
     }
@@ -87,6 +61,7 @@ public final class PermissionRecorder {
 
     /** Returns the verbs that no request has needed, one line for each resource. */
     List<String> unused(List<PolicyRule> rules) {
+        var requests = accesses.requestsOf(Caller.OPERATOR);
         return rules.stream()
                 .flatMap(rule -> rule.unusedBy(requests).stream())
                 .distinct()

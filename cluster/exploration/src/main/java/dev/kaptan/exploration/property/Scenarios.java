@@ -1,6 +1,6 @@
 package dev.kaptan.exploration.property;
 
-import dev.kaptan.exploration.gateway.Caller;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.run.Explorer;

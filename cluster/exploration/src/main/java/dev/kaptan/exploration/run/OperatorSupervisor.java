@@ -3,11 +3,11 @@ package dev.kaptan.exploration.run;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.cluster.intercept.ClientRequest;
+import dev.kaptan.cluster.intercept.OpenWatches;
+import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.exploration.fault.WriteFaultInjector;
-import dev.kaptan.exploration.gateway.Caller;
-import dev.kaptan.exploration.gateway.ClientRequest;
-import dev.kaptan.exploration.gateway.OpenWatches;
-import dev.kaptan.exploration.gateway.RequestInterceptor;
 import dev.kaptan.exploration.timeline.Timeline;
 
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package dev.kaptan.exploration.timeline;
 import dev.kaptan.api.engine.storage.ForwardingKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cluster.intercept.Author;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.kaptan.exploration.timeline;
 
+import dev.kaptan.cluster.intercept.Author;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.kaptan.exploration.timeline;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cluster.intercept.Author;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.Caller;
 import dev.kaptan.exploration.state.GeneratedNames;
 import dev.kaptan.exploration.state.Variation;
 

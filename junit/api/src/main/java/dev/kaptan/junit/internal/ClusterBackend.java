@@ -1,5 +1,8 @@
 package dev.kaptan.junit.internal;
 
+import dev.kaptan.fault.InjectedFault;
+import dev.kaptan.fault.internal.FaultSpec;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
@@ -33,7 +36,7 @@ public interface ClusterBackend extends Registration {
 
     void awaitIdle();
 
-    FaultRegistration inject(FaultSpec fault);
+    InjectedFault inject(FaultSpec fault);
 
     Registration simulate(ContainerRule rule);
 

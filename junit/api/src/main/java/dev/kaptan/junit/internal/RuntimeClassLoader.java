@@ -20,13 +20,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /**
- * Loads the cluster from the jars that are nested in the kaptan-junit jar. It sees the JDK and this
- * package, and nothing else of the test's class path.
+ * Loads the cluster from the jars that are nested in the kaptan-junit jar. It sees the JDK and the
+ * {@link SharedLibraries}, and nothing else of the test's class path.
  */
 final class RuntimeClassLoader extends ClassLoader {
 
     private static final String DIRECTORY = "META-INF/kaptan/";
-    private static final String SHARED_PACKAGE = RuntimeClassLoader.class.getPackageName() + ".";
 
     static {
         registerAsParallelCapable();
@@ -73,8 +72,9 @@ final class RuntimeClassLoader extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (name.startsWith(SHARED_PACKAGE)) {
-            return host.loadClass(name);
+        var shared = SharedLibraries.find(name);
+        if (shared != null) {
+            return shared;
         }
         var path = name.replace('.', '/') + ".class";
         for (var jar : jars) {

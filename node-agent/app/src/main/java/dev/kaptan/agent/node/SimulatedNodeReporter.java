@@ -6,9 +6,11 @@ import dev.kaptan.runtime.RuntimeInfo;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
+import java.net.HttpURLConnection;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ public final class SimulatedNodeReporter {
     }
 
     /**
-     * Creates the Node as Ready.
+     * Creates the Node as Ready, or reports an existing one as Ready.
      *
      * @param podCidrs empty to let the controller manager assign them
      */
@@ -52,7 +54,14 @@ public final class SimulatedNodeReporter {
             node.getSpec().setPodCIDR(podCidrs.getFirst());
             node.getSpec().setPodCIDRs(podCidrs);
         }
-        client.resource(node).create();
+        try {
+            client.resource(node).create();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+            reportReady();
+        }
     }
 
     public void sendHeartbeat(Node node) {

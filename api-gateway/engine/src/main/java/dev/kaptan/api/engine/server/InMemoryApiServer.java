@@ -43,7 +43,9 @@ public final class InMemoryApiServer implements AutoCloseable {
     public static final User ADMINISTRATOR =
             User.of("kubernetes-admin", User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
 
-    private static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
+    /** The issuer of ServiceAccount tokens, unless the settings have keys. */
+    public static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
+
     private static final long READY_TIMEOUT_NANOS =
             CpuQuota.stretch(Duration.ofMinutes(1)).toNanos();
     private static final long READY_POLL_NANOS = 100_000;
@@ -60,6 +62,20 @@ public final class InMemoryApiServer implements AutoCloseable {
      */
     public InMemoryApiServer(
             InMemoryServerSettings settings, KeyValueStore store, WebhookCaller webhooks) {
+        this(settings, store, webhooks, new DeferredMeters(null), RequestFilter.NONE);
+    }
+
+    /**
+     * Like the other constructor.
+     *
+     * @param publicPaths serves files before authentication
+     */
+    public InMemoryApiServer(
+            InMemoryServerSettings settings,
+            KeyValueStore store,
+            WebhookCaller webhooks,
+            DeferredMeters meters,
+            RequestFilter publicPaths) {
         rbac = settings.rbac();
         // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
         // the first cluster's startup time in a JVM.
@@ -78,9 +94,9 @@ public final class InMemoryApiServer implements AutoCloseable {
                 new HandlerChain(
                         () -> engine,
                         RequestLimits.DEFAULT,
-                        new RequestMetrics(new DeferredMeters(null)),
+                        new RequestMetrics(meters),
                         new ChainPorts(
-                                RequestFilter.NONE,
+                                publicPaths,
                                 settings.auditor(),
                                 this::promote,
                                 listeners,

@@ -89,6 +89,21 @@ public record InMemoryServerSettings(
                 extensions);
     }
 
+    /** Returns these settings with the keys of ServiceAccount tokens. */
+    public InMemoryServerSettings with(ServiceAccountKeys other) {
+        return new InMemoryServerSettings(
+                clock,
+                port,
+                rbac,
+                serviceCidr,
+                admission,
+                other,
+                apis,
+                plugins,
+                auditor,
+                extensions);
+    }
+
     /** Returns these settings with other added plugins. */
     public InMemoryServerSettings with(Plugins other) {
         return new InMemoryServerSettings(

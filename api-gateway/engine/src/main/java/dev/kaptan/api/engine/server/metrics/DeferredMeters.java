@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.server.metrics;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -25,18 +26,31 @@ public final class DeferredMeters {
 
     private final List<Consumer<MeterRegistry>> pending = new ArrayList<>();
     private volatile @Nullable PrometheusMeterRegistry registry;
+    private final @Nullable CompositeMeterRegistry both;
 
     /**
      * @param registry null to create one when it is needed
      */
     public DeferredMeters(@Nullable PrometheusMeterRegistry registry) {
         this.registry = registry;
+        both = null;
+    }
+
+    private DeferredMeters(PrometheusMeterRegistry registry, CompositeMeterRegistry both) {
+        this.registry = registry;
+        this.both = both.add(registry);
+    }
+
+    /** Returns meters that the composite's other registries get too, without a delay. */
+    public static DeferredMeters exportedTo(CompositeMeterRegistry registries) {
+        return new DeferredMeters(
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), registries);
     }
 
     /** Applies an update now or before the next scrape. */
     public void update(Consumer<MeterRegistry> update) {
         if (registry != null || !enqueue(update)) {
-            update.accept(load());
+            update.accept(both == null ? load() : both);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.kaptan.junit.internal;
+package dev.kaptan.fault.internal;
 
 import java.time.Duration;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package dev.kaptan.exploration.gateway;
+package dev.kaptan.cluster.intercept;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;

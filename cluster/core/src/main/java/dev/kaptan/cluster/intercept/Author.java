@@ -1,4 +1,4 @@
-package dev.kaptan.exploration.timeline;
+package dev.kaptan.cluster.intercept;
 
 /** The client behind one request, and whether that request has changed an object. */
 public final class Author {
@@ -34,7 +34,7 @@ public final class Author {
         return hasWritten;
     }
 
-    void markWritten() {
+    public void markWritten() {
         hasWritten = true;
     }
 }

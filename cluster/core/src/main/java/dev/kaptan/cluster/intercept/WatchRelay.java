@@ -1,4 +1,4 @@
-package dev.kaptan.exploration.gateway;
+package dev.kaptan.cluster.intercept;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
@@ -8,6 +8,7 @@ import dev.kaptan.service.concurrent.BlockingIoThreads;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.Condition;
@@ -15,6 +16,9 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Passes a watch's events on to a test's client, possibly late, and can end the watch early. */
 public final class WatchRelay implements ApiResponse.Frames {
+
+    /** Beyond these, a client that reads slowly delays its source, which ends the watch in time. */
+    private static final int MAX_EVENTS = 64;
 
     private record Event(long arrivalNanos, byte[] frame) {}
 
@@ -108,12 +112,8 @@ public final class WatchRelay implements ApiResponse.Frames {
                     .copyTo(
                             new Sink() {
                                 @Override
-                                public void frame(byte[] event) {
-                                    change(() -> {
-                                        if (!ended) {
-                                            events.add(new Event(System.nanoTime(), event));
-                                        }
-                                    });
+                                public void frame(byte[] event) throws IOException {
+                                    enqueue(event);
                                 }
 
                                 @Override
@@ -123,6 +123,23 @@ public final class WatchRelay implements ApiResponse.Frames {
             Thread.currentThread().interrupt();
         } finally {
             change(() -> ended = true);
+        }
+    }
+
+    private void enqueue(byte[] event) throws InterruptedIOException {
+        lock.lock();
+        try {
+            while (!ended && events.size() >= MAX_EVENTS && registry.lagOf(this).isZero()) {
+                changed.await();
+            }
+            if (!ended) {
+                events.add(new Event(System.nanoTime(), event));
+                changed.signalAll();
+            }
+        } catch (InterruptedException closed) {
+            throw new InterruptedIOException();
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -138,6 +155,7 @@ public final class WatchRelay implements ApiResponse.Frames {
                                 : registry.lagOf(this).toNanos()
                                         - (System.nanoTime() - first.arrivalNanos);
                 if (wait <= 0) {
+                    changed.signalAll();
                     return events.remove().frame;
                 }
                 changed.awaitNanos(wait);

@@ -1,10 +1,9 @@
-package dev.kaptan.exploration.gateway;
+package dev.kaptan.cluster.intercept;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.BodyInspector;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.exploration.timeline.Author;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
@@ -36,7 +35,7 @@ public record ClientRequest(Caller caller, ApiRequest request, Author author) {
     }
 
     /** Returns whether this is a write that the timeline records if it changes anything. */
-    boolean changesObject() {
+    public boolean changesObject() {
         return isWrite()
                 && !UNRECORDED.matcher(resource()).matches()
                 && request.query().all("dryRun").isEmpty();

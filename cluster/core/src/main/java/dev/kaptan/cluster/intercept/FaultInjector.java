@@ -1,35 +1,36 @@
-package dev.kaptan.testcluster.fault;
+package dev.kaptan.cluster.intercept;
 
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
-import dev.kaptan.exploration.gateway.ClientRequest;
-import dev.kaptan.exploration.gateway.OpenWatches;
-import dev.kaptan.exploration.gateway.RequestInterceptor;
-import dev.kaptan.exploration.gateway.ResponseLostException;
-import dev.kaptan.exploration.gateway.WatchRelay;
-import dev.kaptan.exploration.timeline.Timeline;
-import dev.kaptan.junit.internal.FaultRegistration;
-import dev.kaptan.junit.internal.FaultSpec;
-import dev.kaptan.junit.internal.FaultSpec.Effect;
+import dev.kaptan.fault.InjectedFault;
+import dev.kaptan.fault.internal.FaultSpec;
+import dev.kaptan.fault.internal.FaultSpec.Effect;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Applies the oldest matching fault to each request of a test's clients. Thread-safe. */
 public final class FaultInjector implements RequestInterceptor {
 
     private final OpenWatches watches;
-    private final Timeline timeline;
+    private final BiConsumer<String, String> notes;
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
 
-    public FaultInjector(OpenWatches watches, Timeline timeline) {
+    /**
+     * @param notes receives the client's name and a message for each hit
+     */
+    public FaultInjector(OpenWatches watches, BiConsumer<String, String> notes) {
         this.watches = watches;
-        this.timeline = timeline;
+        this.notes = notes;
     }
 
-    private final class ActiveFault implements FaultRegistration {
+    private final class ActiveFault implements InjectedFault {
 
         private final FaultSpec spec;
         private final AtomicInteger hits = new AtomicInteger();
@@ -59,7 +60,7 @@ public final class FaultInjector implements RequestInterceptor {
         }
 
         void note(ClientRequest request) {
-            timeline.note(request.caller().name(), "FAULT: " + spec + " for " + request);
+            notes.accept(request.caller().name(), "FAULT: " + spec + " for " + request);
         }
 
         @Override
@@ -89,7 +90,7 @@ public final class FaultInjector implements RequestInterceptor {
     }
 
     /** Adds a fault. A fault for watches also affects those that are open. */
-    public FaultRegistration inject(FaultSpec spec) {
+    public InjectedFault inject(FaultSpec spec) {
         var fault = new ActiveFault(spec);
         if (spec.effect() == Effect.WATCH_LAG) {
             fault.lag = watches.delay(fault::matches, spec.duration());
@@ -113,6 +114,23 @@ public final class FaultInjector implements RequestInterceptor {
         } else if (effect == Effect.WATCH_EXPIRY) {
             watch.expire();
         }
+    }
+
+    /**
+     * Returns the decorator for a cluster that has no other interceptors.
+     *
+     * @param client returns the name by which faults select a request's client
+     */
+    public RequestDecorator decorator(Function<ApiRequest, String> client) {
+        return ResponseLostException.closingConnection((request, next) -> {
+            var name = client.apply(request);
+            var named =
+                    new ClientRequest(
+                            new Caller(name, Caller.Role.CLIENT, request.user(), NONE),
+                            request,
+                            new Author(name, false, request.info().verb()));
+            return intercept(named, () -> watches.relay(named, next.get()));
+        });
     }
 
     @Override

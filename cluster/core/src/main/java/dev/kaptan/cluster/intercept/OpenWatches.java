@@ -1,4 +1,4 @@
-package dev.kaptan.exploration.gateway;
+package dev.kaptan.cluster.intercept;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 
@@ -19,10 +19,14 @@ public final class OpenWatches {
     private final Set<WatchRelay> open = ConcurrentHashMap.newKeySet();
     private final List<Function<WatchRelay, Duration>> lags = new CopyOnWriteArrayList<>();
 
-    WatchRelay open(ClientRequest request, ApiResponse.Watch source) {
-        var relay = new WatchRelay(request, source, this);
+    /** Returns the response, which is relayed if it is a watch. */
+    public ApiResponse relay(ClientRequest request, ApiResponse response) {
+        if (!(response instanceof ApiResponse.Watch watch)) {
+            return response;
+        }
+        var relay = new WatchRelay(request, watch, this);
         open.add(relay);
-        return relay;
+        return new ApiResponse.Watch(watch.contentType(), relay);
     }
 
     void remove(WatchRelay relay) {
@@ -40,6 +44,7 @@ public final class OpenWatches {
         Function<WatchRelay, Duration> rule =
                 watch -> filter.test(watch.request()) ? bounded : Duration.ZERO;
         lags.add(rule);
+        open.forEach(WatchRelay::wake);
         return () -> {
             lags.remove(rule);
             open.forEach(WatchRelay::wake);

@@ -1,8 +1,8 @@
-package dev.kaptan.junit;
+package dev.kaptan.fault;
 
-import dev.kaptan.junit.internal.FaultSpec;
-import dev.kaptan.junit.internal.FaultSpec.Attribute;
-import dev.kaptan.junit.internal.FaultSpec.Effect;
+import dev.kaptan.fault.internal.FaultSpec;
+import dev.kaptan.fault.internal.FaultSpec.Attribute;
+import dev.kaptan.fault.internal.FaultSpec.Effect;
 
 import java.time.Duration;
 import java.util.EnumMap;
@@ -39,7 +39,7 @@ public final class Fault {
                             "delete",
                             "deletecollection"));
 
-    final FaultSpec spec;
+    private final FaultSpec spec;
 
     private Fault(FaultSpec spec) {
         this.spec = spec;
@@ -70,7 +70,7 @@ public final class Fault {
     /**
      * Executes a request late, even if the fault is closed in the meantime.
      *
-     * @param delay real time, which {@link Kaptan#advance} does not skip
+     * @param delay real time, which advancing the cluster's clock does not skip
      * @return the fault
      * @throws IllegalArgumentException if the delay is negative
      */
@@ -91,7 +91,7 @@ public final class Fault {
      * Delays the events of all matching watches, open or future, until the fault is closed. The
      * client's cache is stale for that long.
      *
-     * @param lag real time, which {@link Kaptan#advance} does not skip
+     * @param lag real time, which advancing the cluster's clock does not skip
      * @return the fault
      * @throws IllegalArgumentException if the lag is negative
      */
@@ -133,7 +133,7 @@ public final class Fault {
     /**
      * Restricts the fault to one client.
      *
-     * @param name the client's name; see {@link ClusterConnection}
+     * @param name the client's name, under which the test has opened it
      * @return the restricted fault
      */
     public Fault client(String name) {
@@ -225,6 +225,15 @@ public final class Fault {
      */
     public Fault always() {
         return times(Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the fault's description, which is internal.
+     *
+     * @return what the cluster reads
+     */
+    public FaultSpec spec() {
+        return spec;
     }
 
     @Override

@@ -1,0 +1,61 @@
+package dev.kaptan.cluster.memory;
+
+import dev.kaptan.api.engine.server.RequestFilter;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.cluster.component.Telemetry;
+import dev.kaptan.service.Cleanups;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What an application provides to its embedded cluster.
+ *
+ * @param store opens the persistent store, given the registry for its meters; null to keep objects
+ *     only in memory
+ * @param meters receives the meters of all components; null if nothing does
+ * @param publicPaths serves files before authentication
+ */
+public record Embedding(
+        @Nullable Function<MeterRegistry, KeyValueStore> store,
+        @Nullable MeterRegistry meters,
+        RequestFilter publicPaths) {
+
+    public static final Embedding NONE = new Embedding(null, null, RequestFilter.NONE);
+
+    /**
+     * Returns the registry for one run of a component. Its meters must be cleared when the run
+     * ends, or the next run's gauges would never be registered.
+     */
+    CompositeMeterRegistry newMeters() {
+        var own = new CompositeMeterRegistry();
+        return meters == null ? own : own.add(new ForwardingMeterRegistry(meters));
+    }
+
+    /**
+     * Returns the telemetry of one run. A tag separates the meters that several components have.
+     */
+    Telemetry telemetry(String component) {
+        var own = newMeters();
+        own.config().commonTags("component", component);
+        return new Telemetry() {
+            @Override
+            public MeterRegistry meters() {
+                return own;
+            }
+
+            @Override
+            public void publish(
+                    Supplier<List<String>> waitingFor, KubernetesClient authorizer, Cleanups stop) {
+                stop.add(own::clear);
+            }
+        };
+    }
+}
