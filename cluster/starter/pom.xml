@@ -23,6 +23,33 @@
       <artifactId>kaptan-cluster</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-ui</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-cluster-store</artifactId>
+    </dependency>
+    <!-- The application chooses the pool and the driver. -->
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-state-postgresql</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-state-service</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.zaxxer</groupId>
+          <artifactId>HikariCP</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
     </dependency>
@@ -49,6 +76,21 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <includeExclusively>true</includeExclusively>
+            <includes>
+              <include>dev.kaptan.spring</include>
+            </includes>
+            <excludes>
+              <exclude>dev.kaptan.spring.KaptanClusterProperties</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
+      </plugin>
       <!-- Writes the metadata with which IDEs complete kaptan.cluster.* -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -96,6 +138,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <environmentVariables>
+                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
+              </environmentVariables>
               <systemPropertyVariables>
                 <maven.home>${maven.home}</maven.home>
                 <maven.repo.local>${settings.localRepository}</maven.repo.local>

@@ -12,7 +12,7 @@ class PreferCheapZoneTest {
 
     @Test
     void podsGoToTheCheapZone() {
-        var builder = KaptanCluster.builder().inMemory().simulatedNodes(3);
+        var builder = KaptanCluster.builder().inMemory().nodes(3);
         try (var cluster = builder.schedulerPlugin(new PreferCheapZone()).start()) {
             var client = cluster.client();
             cluster.stop("scheduler"); // so that it starts with the label in its cache

@@ -12,8 +12,9 @@ final class ClusterStartupFailureAnalyzer extends AbstractFailureAnalyzer<Startu
     protected FailureAnalysis analyze(Throwable failure, StartupException cause) {
         return new FailureAnalysis(
                 "The embedded Kaptan cluster did not start: " + cause.getMessage(),
-                "Correct the kaptan.cluster properties or the plugin bean that the description"
-                        + " names.",
+                "Correct the kaptan.cluster properties, the DataSource or the plugin bean that the"
+                    + " description names. With kaptan.cluster.store=memory, the cluster needs no"
+                    + " DataSource.",
                 cause);
     }
 }

@@ -9,6 +9,7 @@ import dev.kaptan.plugin.spring.SecurityEventPublisher;
 import dev.kaptan.service.boot.UnknownPropertyCheck;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
+import javax.sql.DataSource;
+
 /**
  * Starts a {@link KaptanCluster} with the application's {@link Plugin} beans, in {@code @Order}
  * order. The cluster is ready before any bean that injects it or its {@link KubernetesClient} is
@@ -52,6 +55,8 @@ public final class KaptanClusterAutoConfiguration {
             KaptanClusterProperties properties,
             ObjectProvider<Plugin> plugins,
             ObjectProvider<ClusterBuilderCustomizer> customizers,
+            ObjectProvider<DataSource> databases,
+            ObjectProvider<MeterRegistry> meters,
             ApplicationContext beans) {
         var builder = KaptanCluster.builder();
         if (ClassUtils.isPresent(AUTHORIZATION_MANAGER, beans.getClassLoader())) {
@@ -59,10 +64,20 @@ public final class KaptanClusterAutoConfiguration {
                     .plugins(List.of(new SecurityEventPublisher(beans)));
         }
         builder.plugins(plugins.orderedStream().toList());
+        meters.ifUnique(builder::meterRegistry);
+        var ui = properties.swaggerUi() ? new EmbeddedUi() : null;
         try {
             properties.applyTo(builder);
+            new StoreSelector(properties, databases).applyTo(builder);
+            if (ui != null) {
+                ui.applyTo(builder);
+            }
             customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-            return builder.start();
+            var cluster = builder.start();
+            if (ui != null) {
+                ui.logLink(cluster);
+            }
+            return cluster;
         } catch (IllegalArgumentException invalid) {
             throw new StartupException(String.valueOf(invalid.getMessage()), invalid);
         }

@@ -14,13 +14,19 @@ import java.util.Set;
  * The settings of the embedded cluster.
  *
  * @param enabled Whether to start a cluster.
- * @param simulatedNodes Number of Nodes whose Pods become ready without running anything.
+ * @param nodes Number of simulated Nodes, whose Pods become ready without running anything.
  * @param customResourcesOnly Whether to serve only CRDs and what they need, without Pods, Nodes and
  *     Services.
  * @param kubernetesVersion Kubernetes release whose API is served, such as 1.34. The default is the
  *     newest.
  * @param port HTTPS port on 127.0.0.1. Without one, a free port is opened if a kubeconfig is
  *     written.
+ * @param store Where objects are kept. The default is the directory if one is set, else the
+ *     application's DataSource if it has one, else memory.
+ * @param directory Directory in which objects are kept.
+ * @param schema PostgreSQL schema in which objects are kept. It is created if it does not exist.
+ * @param swaggerUi Whether to serve Swagger UI and the web UI on the HTTPS port, and to log a
+ *     single-use link that signs in as the administrator.
  * @param kubeconfig File to which the administrator's kubeconfig is written. It is removed at
  *     shutdown, and an existing file is replaced only if Kaptan wrote it.
  * @param disable Components, controllers and plugins to turn off, such as scheduler or
@@ -30,21 +36,35 @@ import java.util.Set;
 @ConfigurationProperties("kaptan.cluster")
 public record KaptanClusterProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("0") int simulatedNodes,
+        @DefaultValue("0") int nodes,
         @DefaultValue("false") boolean customResourcesOnly,
         @Nullable String kubernetesVersion,
         @Nullable Integer port,
+        @Nullable Store store,
+        @Nullable File directory,
+        @DefaultValue("kaptan_state") String schema,
+        @DefaultValue("false") boolean swaggerUi,
         @Nullable File kubeconfig,
         @DefaultValue Set<String> disable,
         @Nullable Set<String> enableOnly) {
+
+    /** Where a cluster keeps its objects. */
+    public enum Store {
+        /** In the heap, until the application stops. */
+        MEMORY,
+        /** In the directory, with the embedded store. */
+        DIRECTORY,
+        /** In the application's PostgreSQL database, with the Spring Data store. */
+        DATA_SOURCE
+    }
 
     /**
      * @throws IllegalArgumentException if a value is invalid
      */
     void applyTo(ClusterBuilder builder) {
         builder.disable(disable);
-        if (simulatedNodes != 0) {
-            builder.simulatedNodes(simulatedNodes);
+        if (nodes != 0) {
+            builder.nodes(nodes);
         }
         if (customResourcesOnly) {
             builder.customResourcesOnly();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.testing.ExampleProject;
 import dev.kaptan.testing.OlderJavaHomes;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,17 @@ class ClusterExamplesIT {
         assumeThat(OlderJavaHomes.of("21").resolve("bin/java"))
                 .as("Java 21 is installed")
                 .isExecutable();
+        build(name, tests, OlderJavaHomes.of("21"));
+    }
+
+    /** It needs Docker, and the store needs Java 25. */
+    @Test
+    @Tag("extended")
+    void anApplicationKeepsItsClusterInPostgresql() throws Exception {
+        build("spring-application", 1, Path.of(System.getProperty("java.home")));
+    }
+
+    private void build(String name, int tests, Path java) throws Exception {
         FileSystemUtils.copyRecursively(Path.of("../examples", name), project);
         var code = new ArrayList<String>();
         try (var files = Files.walk(project.resolve("src/main/java"))) {
@@ -42,7 +55,7 @@ class ClusterExamplesIT {
                                 Files.readString(Path.of("../../docs/tutorials", name + ".md")),
                                 "java"))
                 .containsAll(code);
-        assertThat(new ExampleProject(project).test(OlderJavaHomes.of("21"), null))
+        assertThat(new ExampleProject(project).test(java, null))
                 .contains(
                         "Tests run: %d, Failures: 0, Errors: 0, Skipped: 0\n".formatted(tests),
                         "BUILD SUCCESS");

@@ -112,7 +112,7 @@ class KaptanClusterAutoConfigurationTest {
         var kubeconfig = directory.resolve("new/kubeconfig");
         try (var context =
                         run(
-                                "--kaptan.cluster.simulated-nodes=2",
+                                "--kaptan.cluster.nodes=2",
                                 "--kaptan.cluster.kubeconfig=" + kubeconfig);
                 var ali = client(kubeconfig, "open-sesame");
                 var thief = client(kubeconfig, "open-barley")) {
@@ -164,9 +164,9 @@ class KaptanClusterAutoConfigurationTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--kaptan.cluster.simulated-node=3 | unknown property"
-                        + " kaptan.cluster.simulated-node; the most similar one is"
-                        + " kaptan.cluster.simulated-nodes",
+                "--kaptan.cluster.node=3 | unknown property"
+                        + " kaptan.cluster.node; the most similar one is"
+                        + " kaptan.cluster.nodes",
                 "--kaptan.cluster.disable=shceduler | cluster did not start: there is no component"
                         + " 'shceduler'",
                 "--kaptan.cluster.kubeconfig=target/classes/META-INF/spring.factories |"

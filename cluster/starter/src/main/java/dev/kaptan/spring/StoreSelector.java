@@ -1,0 +1,70 @@
+package dev.kaptan.spring;
+
+import dev.kaptan.cluster.ClusterBuilder;
+import dev.kaptan.spring.KaptanClusterProperties.Store;
+import dev.kaptan.store.PersistentStores;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+
+import java.util.Objects;
+
+import javax.sql.DataSource;
+
+/** Chooses where the cluster keeps its objects. It never falls back to memory after a failure. */
+record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSource> databases) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreSelector.class);
+    private static final int JAVA_OF_THE_STORE = 25;
+
+    /**
+     * @throws IllegalArgumentException if the chosen store cannot be used
+     */
+    void applyTo(ClusterBuilder builder) {
+        var store = Objects.requireNonNullElseGet(properties.store(), this::detect);
+        if (store == Store.MEMORY) {
+            LOG.info("Kaptan keeps its objects in memory");
+            return;
+        }
+        if (Runtime.version().feature() < JAVA_OF_THE_STORE) {
+            throw new IllegalArgumentException(
+                    "a cluster that keeps its objects needs Java %d, and this is Java %d: upgrade, or set kaptan.cluster.store=memory"
+                            .formatted(JAVA_OF_THE_STORE, Runtime.version().feature()));
+        }
+        if (store == Store.DIRECTORY) {
+            useDirectory(builder);
+        } else {
+            useDatabase(builder);
+        }
+    }
+
+    private Store detect() {
+        if (properties.directory() != null) {
+            return Store.DIRECTORY;
+        }
+        return databases.stream().findAny().isPresent() ? Store.DATA_SOURCE : Store.MEMORY;
+    }
+
+    private void useDirectory(ClusterBuilder builder) {
+        var directory = properties.directory();
+        if (directory == null) {
+            throw new IllegalArgumentException(
+                    "kaptan.cluster.store=directory needs kaptan.cluster.directory");
+        }
+        LOG.info("Kaptan keeps its objects in {}", directory.getAbsolutePath());
+        builder.store(meters -> PersistentStores.inDirectory(directory.toPath(), meters));
+    }
+
+    private void useDatabase(ClusterBuilder builder) {
+        var database = databases.getIfUnique();
+        if (database == null) {
+            throw new IllegalArgumentException(
+                    "the application needs one DataSource, or one that is @Primary; or set"
+                            + " kaptan.cluster.store=memory");
+        }
+        LOG.info(
+                "Kaptan keeps its objects in the schema {} of the DataSource", properties.schema());
+        builder.store(meters -> PersistentStores.inDatabase(database, properties.schema(), meters));
+    }
+}
