@@ -18,18 +18,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/**
- * Runs the {@code sh} blocks of each tutorial in one shell, as a user of the archive would. A block
- * after a {@code not run} comment is skipped.
- */
+/** Runs the commands of each tutorial in one shell, as a user of the archive would. */
 class TutorialsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
-    private static final Pattern BLOCK =
-            Pattern.compile("(<!-- not run: [^\n]*\n)?```sh\n(.*?)```", Pattern.DOTALL);
 
     @TempDir private Path home;
 
@@ -106,13 +99,9 @@ class TutorialsIT {
     }
 
     static String scriptOf(String tutorial) throws IOException {
-        var page =
-                Files.readString(LaunchedCluster.ROOT.resolve("docs/tutorials").resolve(tutorial));
-        return BLOCK.matcher(page)
-                .results()
-                .filter(block -> block.group(1) == null)
-                .map(block -> block.group(2))
-                .collect(Collectors.joining());
+        return DocumentedCommands.of(
+                        LaunchedCluster.ROOT.resolve("docs/tutorials").resolve(tutorial))
+                .script();
     }
 
     private String run(String script) {
