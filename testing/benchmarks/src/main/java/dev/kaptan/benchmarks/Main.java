@@ -10,6 +10,7 @@ import dev.kaptan.benchmarks.network.ServiceProxyBenchmark;
 import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
+import dev.kaptan.benchmarks.servers.AuthorizationBenchmark;
 import dev.kaptan.benchmarks.servers.CloneBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
@@ -63,6 +64,7 @@ import picocli.CommandLine.ScopeType;
             EnvtestSuiteBenchmark.class,
             ExplorationBenchmark.class,
             InProcessRequestBenchmark.class,
+            AuthorizationBenchmark.class,
             ServiceDnsBenchmark.class,
             ServiceProxyBenchmark.class,
             IngressProxyBenchmark.class
