@@ -79,5 +79,5 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B -ntp -DskipTests -pl junit/bundle -am install
+      - run: mvn -B -ntp -Dmaven.test.skip -pl junit/bundle -am install
       - run: mvn -B -ntp -pl junit/bundle verify
