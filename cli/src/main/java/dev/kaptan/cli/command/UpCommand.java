@@ -58,6 +58,15 @@ final class UpCommand implements Callable<Integer> {
                     "Create the cluster as a clone of one that kaptan snapshot export has saved")
     private @Nullable Path from;
 
+    @Option(
+            names = "--require",
+            split = ",",
+            paramLabel = "WHAT",
+            description =
+                    "Fail unless every node enforces these: limits, network-policy. It is not"
+                            + " saved")
+    private List<String> required = List.of();
+
     @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
 
     UpCommand() {
@@ -70,6 +79,21 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        var requirements = required.stream().map(Requirement::parse).toList();
+        if (!requirements.isEmpty() && options.isForeground()) {
+            throw new IllegalArgumentException("--require cannot be combined with --foreground");
+        }
+        int code = up();
+        if (code == 0 && !requirements.isEmpty()) {
+            try (var client = ApiClientFactory.client(options.cluster().layout().kubeconfig())) {
+                var nodes = ClusterReadiness.of(client.nodes().list().getItems()).nodes();
+                requirements.forEach(each -> each.check(nodes));
+            }
+        }
+        return code;
+    }
+
+    private int up() throws IOException, InterruptedException {
         var cluster = options.cluster();
         if (cluster.isJoinedNode()) {
             throw new IllegalArgumentException(

@@ -161,9 +161,7 @@ public record StatusReport(
                                     + " Ready"
                                     + (node.simulated() ? " (its containers are simulated)" : "")
                             : "node    " + node.name() + " NotReady: " + node.reason());
-            if (!node.warning().isEmpty()) {
-                lines.add("warning " + node.name() + ": " + node.warning());
-            }
+            node.warnings().forEach(each -> lines.add("warning " + node.name() + ": " + each));
         }
         manifests.forEach(line -> lines.add("manifests " + line));
         for (var object : skipped) {

@@ -8,6 +8,6 @@ public enum CgroupDriver {
     SYSTEMD,
     /** The engine is rootless or on another host, or does not report its driver. */
     UNKNOWN,
-    /** Containers are simulated and have no cgroups. */
-    SIMULATED
+    /** Containers have no cgroups, because they are simulated or the host allows none. */
+    NONE
 }

@@ -12,6 +12,10 @@ public enum RuntimeFeature {
     PRIVILEGED,
     /** Seccomp profiles are enforced. */
     SECCOMP,
+    /**
+     * Containers have cgroups, which also restrict their devices and processes, and can pause them.
+     */
+    CGROUPS,
     /** Memory limits are enforced. */
     MEMORY_LIMIT,
     /** CPU quotas are enforced. */

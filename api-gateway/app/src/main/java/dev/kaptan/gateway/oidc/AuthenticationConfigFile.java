@@ -1,7 +1,5 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.helpers.PemBlock;
-
 import static dev.kaptan.gateway.config.StrictConfigReader.object;
 import static dev.kaptan.gateway.config.StrictConfigReader.objects;
 import static dev.kaptan.gateway.config.StrictConfigReader.require;
@@ -13,6 +11,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.oidc.ClaimsToUserMapper.ValidationRule;
 import dev.kaptan.gateway.security.AnonymousAccess;
+import dev.kaptan.helpers.PemBlock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -95,13 +94,19 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                         || Json.text(issuer, "audienceMatchPolicy").equals("MatchAny"),
                 at + "audienceMatchPolicy: must be MatchAny for multiple audiences");
         var authorities = Json.text(issuer, "certificateAuthority");
- require(authorities.isBlank() || PemBlock.parseAll(authorities).stream().anyMatch(block -> block.certificate() != null), at + "certificateAuthority: must be certificates in PEM format");
- return new OidcIssuer(url,
+        require(
+                authorities.isBlank()
+                        || PemBlock.parseAll(authorities).stream()
+                                .anyMatch(block -> block.certificate() != null),
+                at + "certificateAuthority: must be certificates in PEM format");
+        return new OidcIssuer(
+                url,
                 URI.create(
                         discovery.isEmpty()
                                 ? url.replaceFirst("/$", "") + DISCOVERY
                                 : requireHttps(discovery, at + "discoveryURL")),
-                authorities, audiences,
+                authorities,
+                audiences,
                 OidcIssuer.ALGORITHMS,
                 rules(jwt, field));
     }

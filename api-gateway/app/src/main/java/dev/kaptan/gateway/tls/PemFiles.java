@@ -1,7 +1,6 @@
 package dev.kaptan.gateway.tls;
 
 import dev.kaptan.service.RootCause;
-
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
 

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.process;
 
+import dev.kaptan.agent.node.LimitsCondition;
 import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.StartupException;
@@ -67,9 +68,15 @@ public record ClusterReadiness(List<NodeReport> nodes) {
      * @param reason the agent's message on why the node is not ready; empty if it is ready
      * @param simulated whether its containers are simulated
      * @param warning why its Services and NetworkPolicies do not work; empty if they do
+     * @param unenforcedLimits which limits of Pods it does not enforce; empty if it enforces all
      */
     public record NodeReport(
-            String name, boolean ready, String reason, boolean simulated, String warning) {
+            String name,
+            boolean ready,
+            String reason,
+            boolean simulated,
+            String warning,
+            String unenforcedLimits) {
 
         private static final String SIMULATED = "simulated://";
 
@@ -88,16 +95,24 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                     ready ? "" : condition.getMessage(),
                     runtime != null && runtime.startsWith(SIMULATED),
                     Objects.requireNonNullElse(
-                            NetworkRulesCondition.message(node.getStatus().getConditions()), ""));
+                            NetworkRulesCondition.message(node.getStatus().getConditions()), ""),
+                    LimitsCondition.message(node.getStatus().getConditions()));
         }
 
         private String notReady() {
             return name + " is NotReady: " + reason;
         }
 
-        /** Formats the warning for the startup output; empty if there is none. */
+        /** Returns what does not work on the node. */
+        public List<String> warnings() {
+            return Stream.of(warning, unenforcedLimits).filter(each -> !each.isEmpty()).toList();
+        }
+
+        /** Formats the warnings for the startup output; empty if there are none. */
         public String warningLine() {
-            return warning.isEmpty() ? "" : "  Warning: on %s, %s%n".formatted(name, warning);
+            return warnings().stream()
+                    .map(each -> "  Warning: on %s, %s%n".formatted(name, each))
+                    .collect(Collectors.joining());
         }
     }
 
@@ -321,7 +336,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         var silent =
                 expected.stream()
                         .filter(name -> !names().contains(name))
-                        .map(name -> new NodeReport(name, false, NO_STATUS_REASON, false, ""));
+                        .map(name -> new NodeReport(name, false, NO_STATUS_REASON, false, "", ""));
         return new ClusterReadiness(Stream.concat(nodes.stream(), silent).toList());
     }
 

@@ -84,7 +84,7 @@ public final class NodeCgroups {
             if (current != driver || current == CgroupDriver.CGROUPFS) {
                 written.clear();
             }
-            tree = current == CgroupDriver.SIMULATED ? null : setUp(trees.apply(current));
+            tree = current == CgroupDriver.NONE ? null : setUp(trees.apply(current));
             driver = current;
             return tree;
         } finally {

@@ -21,7 +21,8 @@ final class NodeConditionGenerator {
                     "DiskPressure",
                     "PIDPressure",
                     "Ready",
-                    NetworkRulesCondition.TYPE);
+                    NetworkRulesCondition.TYPE,
+                    LimitsCondition.TYPE);
 
     private NodeConditionGenerator() {}
 
@@ -33,6 +34,13 @@ final class NodeConditionGenerator {
         conditions.add(processes(observed));
         if (observed.rulesFailure() != null) {
             conditions.add(NetworkRulesCondition.of(observed.rulesFailure()));
+        }
+        var limits =
+                observed.runtime() == null
+                        ? null
+                        : LimitsCondition.of(observed.runtime().features());
+        if (limits != null) {
+            conditions.add(limits);
         }
         conditions.add(ready(observed));
         conditions.forEach(condition -> setTimestamps(condition, before, now));

@@ -12,17 +12,21 @@ import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.volume.ImageVolumeStore;
+import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -40,6 +44,9 @@ public final class ContainerStarter {
     private final PodEventSink events;
     private final IntSupplier minor;
     private final List<String> hostIps;
+
+    /** Read for the first container with a limit. */
+    private volatile @Nullable Set<RuntimeFeature> features;
 
     /**
      * @param minor the node's minor version of Kubernetes, which decides the wording of events
@@ -98,6 +105,7 @@ public final class ContainerStarter {
                     });
         }
         var spec = specOf(pod, container, step, sandbox, image).sharingProcessesOf(target);
+        reportUnenforcedLimits(pod, container, spec.resources());
         var id = create(pod, container, sandbox, spec);
         boolean named = minor.getAsInt() < 35; // since then, the events of all containers aggregate
         events.normal(
@@ -118,6 +126,33 @@ public final class ContainerStarter {
                 named ? "Started container " + container.name() : "Container started");
         var address = PodAccessors.address(pod, sandbox, hostIps.getFirst());
         postStart(pod, new ProbeOrHookTarget(container, id, address));
+    }
+
+    private void reportUnenforcedLimits(
+            Pod pod, PodContainer container, ContainerResources resources) {
+        if (resources.cpuQuotaMicros() == 0 && resources.memoryLimitBytes() == 0) {
+            return;
+        }
+        var known = features;
+        if (known == null) {
+            known = runtime.info().features();
+            features = known;
+        }
+        var limits = new ArrayList<String>();
+        if (resources.cpuQuotaMicros() > 0 && !known.contains(RuntimeFeature.CPU_QUOTA)) {
+            limits.add("cpu");
+        }
+        if (resources.memoryLimitBytes() > 0 && !known.contains(RuntimeFeature.MEMORY_LIMIT)) {
+            limits.add("memory");
+        }
+        if (!limits.isEmpty()) {
+            events.warning(
+                    pod,
+                    container.name(),
+                    "LimitsNotEnforced",
+                    "This node does not enforce the container's limit of "
+                            + String.join(" and ", limits));
+        }
     }
 
     /** A container whose hook fails is stopped like any other: after its preStop hook. */

@@ -20,7 +20,7 @@ public interface CgroupTree {
         return switch (driver) {
             case CGROUPFS -> new CgroupfsTree(new CgroupMounts(mountPoint), root);
             case SYSTEMD -> new SystemdCgroupTree(new CgroupMounts(mountPoint), root);
-            case UNKNOWN, SIMULATED -> null;
+            case UNKNOWN, NONE -> null;
         };
     }
 

@@ -73,23 +73,23 @@ record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTre
         if (mounts.isUnified()) {
             var ancestor = mounts.mountPoint();
             for (var part : name.parts()) {
-                enableControllers(ancestor);
+                enableControllers(ancestor, CONTROLLERS);
                 ancestor = ancestor.resolve(part);
             }
         }
     }
 
-    private static void enableControllers(Path parent) throws IOException {
+    static void enableControllers(Path parent, List<String> wanted) throws IOException {
         var available = names(parent.resolve("cgroup.controllers"));
         var enabled = names(parent.resolve(SUBTREE_CONTROL));
-        for (var controller : CONTROLLERS) {
+        for (var controller : wanted) {
             if (available.contains(controller) && !enabled.contains(controller)) {
                 write(parent.resolve(SUBTREE_CONTROL), "+" + controller);
             }
         }
     }
 
-    private static List<String> names(Path file) throws IOException {
+    static List<String> names(Path file) throws IOException {
         return List.of(Files.readString(file).strip().split(" "));
     }
 
@@ -129,7 +129,7 @@ record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTre
                 mounts.mountPoint()
                         .resolve(mounts.isUnified() ? "" : file.substring(0, file.indexOf('.')));
         var directory = Path.of(hierarchy + path(name));
-        if (Files.isDirectory(hierarchy) && !Files.isDirectory(directory)) {
+        if (Files.exists(hierarchy.resolve("cgroup.procs")) && !Files.isDirectory(directory)) {
             throw new IOException("the cgroup " + directory + " does not exist");
         }
         if (Files.exists(directory.resolve(file))) {

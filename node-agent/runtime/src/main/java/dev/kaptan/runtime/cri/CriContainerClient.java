@@ -24,6 +24,7 @@ import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
 import dev.kaptan.runtime.adapter.RecursiveReadOnlyCheck;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.adapter.SeccompProfileFiles;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.cri.log.LogFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Manages the containers of this node's Pods over the CRI. */
 final class CriContainerClient {
@@ -43,6 +45,8 @@ final class CriContainerClient {
 
     private final CriClient criClient;
     private final String node;
+    private final Supplier<HostCapabilities> host;
+
     private final CriSandboxClient sandboxes;
 
     private final CriContainerConfigFactory configFactory;
@@ -53,6 +57,7 @@ final class CriContainerClient {
     CriContainerClient(CriClient criClient, CriSettings settings, CriSandboxClient sandboxes) {
         this.criClient = criClient;
         this.node = settings.node();
+        this.host = settings::host;
         this.sandboxes = sandboxes;
 
         this.configFactory =
@@ -144,7 +149,8 @@ final class CriContainerClient {
                                     .setPodSandboxId(sandboxId)
                                     .setSandboxConfig(sandbox)
                                     .setConfig(
-                                            configFactory.config(sandboxId, sandbox, spec, profile))
+                                            configFactory.config(
+                                                    sandboxId, sandbox, spec, profile, host.get()))
                                     .build();
                     return create(request);
                 });
@@ -260,10 +266,14 @@ final class CriContainerClient {
     }
 
     void update(String id, ContainerResources resources) {
+        var allowed = host.get();
+        if (!allowed.hasCgroups()) {
+            return;
+        }
         var request =
                 UpdateContainerResourcesRequest.newBuilder()
                         .setContainerId(id)
-                        .setLinux(CriContainerConfigFactory.resources(resources))
+                        .setLinux(CriContainerConfigFactory.resources(resources, allowed))
                         .build();
         criClient.runtime(Kind.OTHER, cri -> cri.updateContainerResources(request));
     }

@@ -20,6 +20,7 @@ import dev.kaptan.runtime.Device;
 import dev.kaptan.runtime.Mount;
 import dev.kaptan.runtime.adapter.HostDeviceValidator;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.cri.log.LogFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,8 @@ final class CriContainerConfigFactory {
             String sandboxId,
             PodSandboxConfig sandbox,
             ContainerSpec spec,
-            @Nullable Path profile) {
+            @Nullable Path profile,
+            HostCapabilities host) {
         var namespaces =
                 namespaces(
                         sandbox.getLinux().getSecurityContext().getNamespaceOptions(),
@@ -78,10 +80,17 @@ final class CriContainerConfigFactory {
                         .setTty(spec.tty())
                         .setLinux(
                                 LinuxContainerConfig.newBuilder()
-                                        .setResources(initialResources(spec.resources()))
+                                        .setResources(initialResources(spec.resources(), host))
                                         .setSecurityContext(
                                                 CriSecurityContextFactory.of(
                                                         spec.security(), namespaces, profile)));
+        if (!host.hasCgroups()) {
+            // Nothing else would keep the container from creating and opening the host's disks.
+            config.getLinuxBuilder()
+                    .getSecurityContextBuilder()
+                    .getCapabilitiesBuilder()
+                    .addDropCapabilities("MKNOD");
+        }
         if (separateNodes && CriSandboxConfigFactory.usesHostNetwork(sandbox)) {
             // containerd would set its own hostname.
             config.addEnvs(KeyValue.newBuilder().setKey("HOSTNAME").setValue(node));
@@ -145,23 +154,27 @@ final class CriContainerConfigFactory {
      * Converts resources to the CRI. Disables swap by setting the memory-plus-swap limit to the
      * memory limit.
      */
-    static LinuxContainerResources resources(ContainerResources resources) {
-        return LinuxContainerResources.newBuilder()
-                .setCpuShares(resources.cpuShares())
-                .setCpuQuota(resources.cpuQuotaMicros())
-                .setCpuPeriod(resources.cpuPeriodMicros())
-                .setMemoryLimitInBytes(resources.memoryLimitBytes())
-                .setMemorySwapLimitInBytes(resources.memoryLimitBytes())
-                .setOomScoreAdj(resources.oomScoreAdjust())
-                .build();
+    static LinuxContainerResources resources(ContainerResources resources, HostCapabilities host) {
+        var cri = LinuxContainerResources.newBuilder().setOomScoreAdj(resources.oomScoreAdjust());
+        if (host.has(HostCapabilities.CPU)) {
+            cri.setCpuShares(resources.cpuShares())
+                    .setCpuQuota(resources.cpuQuotaMicros())
+                    .setCpuPeriod(resources.cpuPeriodMicros());
+        }
+        if (host.has(HostCapabilities.MEMORY)) {
+            cri.setMemoryLimitInBytes(resources.memoryLimitBytes())
+                    .setMemorySwapLimitInBytes(resources.memoryLimitBytes());
+        }
+        return cri.build();
     }
 
     /** Adds the settings that a resize does not change. */
-    private static LinuxContainerResources initialResources(ContainerResources resources) {
+    private static LinuxContainerResources initialResources(
+            ContainerResources resources, HostCapabilities host) {
         var initial =
-                resources(resources).toBuilder()
+                resources(resources, host).toBuilder()
                         .addAllHugepageLimits(HugePageLimits.of(resources.hugePageBytes()));
-        if (Files.exists(CGROUP_V2_CONTROLLERS)) {
+        if (host.has(HostCapabilities.MEMORY) && Files.exists(CGROUP_V2_CONTROLLERS)) {
             // As with the kubelet, an OOM kill ends the whole container, not only its largest
             // process.
             initial.putUnified("memory.oom.group", "1");

@@ -23,6 +23,7 @@ import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.RuntimeCallLimiter;
 import dev.kaptan.runtime.address.PodCidrs;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
 import dev.kaptan.runtime.cri.network.CniNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
@@ -41,11 +42,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The container runtime of one node on a CRI v1 engine, which other nodes may share. */
 public final class CriRuntime implements ContainerRuntime {
 
     private final CriClient criClient;
+    private final Supplier<HostCapabilities> host;
     private final CniNetwork network;
     private final CriRuntimeInfoReader infoReader;
     private final CriSandboxClient sandboxes;
@@ -63,10 +66,13 @@ public final class CriRuntime implements ContainerRuntime {
 
     private CriRuntime(CriSettings settings) {
         this.criClient = new CriClient(settings.socket(), settings.callTimeout());
+        this.host = settings::host;
         this.network = network(criClient, settings);
         this.infoReader =
                 new CriRuntimeInfoReader(
-                        criClient, new CriRuntimeHandlers(criClient, settings.runtimeHandler()));
+                        criClient,
+                        new CriRuntimeHandlers(criClient, settings.runtimeHandler()),
+                        host);
         this.limiter = new RuntimeCallLimiter(settings.concurrentStarts());
         this.sandboxes = new CriSandboxClient(criClient, settings, network);
         this.containers = new CriContainerClient(criClient, settings, sandboxes);
@@ -80,7 +86,7 @@ public final class CriRuntime implements ContainerRuntime {
         this.attachments = new CriAttachClient(criClient, streams);
         this.ports = new CriPortForwarder(criClient, streams);
         this.logs = new CriLogService(criClient, settings, containers, InstantSource.system());
-        this.statsProvider = new CriStatsProvider(criClient, containers);
+        this.statsProvider = new CriStatsProvider(criClient, containers, host);
     }
 
     /** Creates the runtime without contacting the engine, which may not be running yet. */
@@ -103,7 +109,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CgroupDriver cgroupDriver() {
-        return sandboxes.cgroupDriver();
+        return host.get().hasCgroups() ? sandboxes.cgroupDriver() : CgroupDriver.NONE;
     }
 
     @Override

@@ -7,12 +7,14 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Reads the engine's version, and the host information from the kernel, because the CRI does not
@@ -22,8 +24,11 @@ final class CriRuntimeInfoReader {
 
     private final CriClient criClient;
     private final CriRuntimeHandlers handlers;
+    private final Supplier<HostCapabilities> host;
 
-    CriRuntimeInfoReader(CriClient criClient, CriRuntimeHandlers handlers) {
+    CriRuntimeInfoReader(
+            CriClient criClient, CriRuntimeHandlers handlers, Supplier<HostCapabilities> host) {
+        this.host = host;
         this.criClient = criClient;
         this.handlers = handlers;
     }
@@ -34,6 +39,7 @@ final class CriRuntimeInfoReader {
                 criClient.runtime(
                         Kind.OTHER, cri -> cri.status(StatusRequest.getDefaultInstance()));
         var features = features(version.getRuntimeName(), version.getRuntimeVersion());
+        features.removeAll(host.get().missingFeatures());
         if (!status.getFeatures().getSupplementalGroupsPolicy()) {
             features.remove(RuntimeFeature.SUPPLEMENTAL_GROUPS_POLICY);
         }

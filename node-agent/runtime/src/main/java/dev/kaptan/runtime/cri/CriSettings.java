@@ -3,6 +3,7 @@ package dev.kaptan.runtime.cri;
 import static java.util.Objects.requireNonNull;
 
 import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.cri.network.CniSettings;
 
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,11 @@ public record CriSettings(
                 null,
                 Duration.ofSeconds(60),
                 4);
+    }
+
+    /** Returns what the host allows the engine, which may have changed with its last start. */
+    HostCapabilities host() {
+        return HostCapabilities.recordedFor(socket);
     }
 
     /** Returns whether each node of the engine has its own network stack and hostname. */

@@ -7,25 +7,34 @@ import dev.kaptan.cri.api.Cri.ContainerStatus;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.kernel.CgroupStatsReader;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.File;
+import java.util.function.Supplier;
 
 /** Reads container resource usage through the CRI. */
 final class CriStatsProvider {
 
     private final CriClient criClient;
     private final CriContainerClient containers;
+    private final Supplier<HostCapabilities> host;
+
     private final CgroupStatsReader cgroups = CgroupStatsReader.ofHost();
 
-    CriStatsProvider(CriClient criClient, CriContainerClient containers) {
+    CriStatsProvider(
+            CriClient criClient, CriContainerClient containers, Supplier<HostCapabilities> host) {
+        this.host = host;
         this.criClient = criClient;
         this.containers = containers;
     }
 
     @Nullable ContainerUsage of(String containerId) {
+        if (!host.get().has(HostCapabilities.MEMORY)) {
+            return null; // containerd would report the usage of its own cgroup
+        }
         ContainerStatus found = IgnoreNotFound.orNull(() -> containers.status(containerId));
         if (found == null || found.getState() != ContainerState.CONTAINER_RUNNING) {
             return null;

@@ -78,12 +78,13 @@ final class DockerRuntimeInfoReader {
         return supported;
     }
 
-    private static boolean supports(Info info, RuntimeFeature feature) {
+    private boolean supports(Info info, RuntimeFeature feature) {
         return switch (feature) {
-            case NEGATIVE_OOM_SCORE, PRIVILEGED, HUGE_PAGE_LIMIT -> true;
+            case NEGATIVE_OOM_SCORE, PRIVILEGED, CGROUPS, HUGE_PAGE_LIMIT -> true;
             case SECCOMP -> supportsSeccomp(info.getSecurityOptions());
-            case MEMORY_LIMIT -> Boolean.TRUE.equals(info.getMemoryLimit());
-            case CPU_QUOTA -> Boolean.TRUE.equals(info.getCpuCfsQuota());
+            // Podman does not report these two reliably.
+            case MEMORY_LIMIT -> engine.isPodman() || Boolean.TRUE.equals(info.getMemoryLimit());
+            case CPU_QUOTA -> engine.isPodman() || Boolean.TRUE.equals(info.getCpuCfsQuota());
             case SUPPLEMENTAL_GROUPS_POLICY -> false; // Docker has no such option
             case CDI -> false; // only since Docker 28, and through a different mechanism
         };

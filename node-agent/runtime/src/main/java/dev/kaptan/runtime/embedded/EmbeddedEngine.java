@@ -6,6 +6,8 @@ import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.address.PodCidrs;
+import dev.kaptan.runtime.cgroup.CgroupTree;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
@@ -166,7 +168,7 @@ public final class EmbeddedEngine {
     public void start(Consumer<String> progress) throws InterruptedException {
         try (var lock = DirectoryLock.acquire(files.directory())) {
             PrivateDirectories.restrict(files.directory());
-            var engineBinaries = new EngineInstaller(settings, progress).programs();
+            var engineBinaries = adaptToHost(new EngineInstaller(settings, progress).programs());
             prepare(engineBinaries);
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
             var config =
@@ -195,6 +197,40 @@ public final class EmbeddedEngine {
             new BuiltInImageImporter(files).load();
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, settings.directory());
+        }
+    }
+
+    private EngineBinaries adaptToHost(EngineBinaries binaries) throws IOException {
+        boolean inUserNamespace =
+                !Files.readAllLines(Path.of("/proc/self/uid_map"))
+                        .getFirst()
+                        .endsWith(" 4294967295");
+        var host = HostCapabilities.probe(CgroupTree.MOUNT_POINT, files.cgroup(), !inUserNamespace);
+        host.recordFor(files.socket());
+        if (host.hasCgroups()) {
+            return binaries;
+        }
+        requireNamespaces();
+        return new NodeWrappers(files).withoutCgroups(binaries);
+    }
+
+    /**
+     * A container with default options has neither cgroups nor these, and containerd would start.
+     */
+    private static void requireNamespaces() {
+        if (ProcessResult.of(
+                                "unshare",
+                                "--mount",
+                                "--net",
+                                "--pid",
+                                "--fork",
+                                "--mount-proc",
+                                "true")
+                        .exitCode()
+                != 0) {
+            throw EngineSetupErrors.unavailable(
+                    "this host does not allow the namespaces of a container: if Kaptan runs in a"
+                        + " container, start that with --privileged; or use --engine simulated");
         }
     }
 

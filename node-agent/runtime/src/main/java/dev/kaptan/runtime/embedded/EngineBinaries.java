@@ -121,6 +121,10 @@ record EngineBinaries(
         return file.toAbsolutePath().resolveSibling("");
     }
 
+    EngineBinaries withRunc(Path other) {
+        return new EngineBinaries(containerd, ctr, other, iptables, plugins, directories);
+    }
+
     /** Returns the {@code PATH} for containerd and its child processes. */
     String searchPath() {
         var own = directories.stream().map(Path::toString).collect(Collectors.joining(":"));

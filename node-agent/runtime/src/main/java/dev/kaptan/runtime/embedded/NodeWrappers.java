@@ -33,6 +33,22 @@ record NodeWrappers(EngineDirectoryLayout files) {
             """;
 
     /**
+     * runc runs without cgroups only if it is rootless and the container names none. containerd has
+     * no option for that, so the two fields get names that runc ignores. A string in the JSON
+     * cannot match, because its quotes are escaped.
+     */
+    private static final String RUNC_WITHOUT_CGROUPS =
+            """
+            #!/bin/sh
+            previous=
+            for argument; do
+                [ "$previous" != --bundle ] || sed -i 's/"cgroupsPath":"/"unusedCgroupsPath":"/; s/"resources":{/"unusedResources":{/' "$argument/config.json" || exit
+                previous=$argument
+            done
+            exec %s --rootless=true "$@"
+            """;
+
+    /**
      * The name of the network identifies the node, whose directory replaces {@code /etc/cni/net.d}
      * in the configuration. If its namespace is gone, a deletion must still release the address.
      */
@@ -81,6 +97,13 @@ record NodeWrappers(EngineDirectoryLayout files) {
         linkLaunchers();
     }
 
+    /** Returns the binaries with a runc that gives containers no cgroup. */
+    EngineBinaries withoutCgroups(EngineBinaries binaries) throws IOException {
+        var name = "runc_without_cgroups"; // no node can have this name
+        write(name, RUNC_WITHOUT_CGROUPS.formatted(ShellQuoting.quote(binaries.runc().toString())));
+        return binaries.withRunc(files.wrapper(name));
+    }
+
     /** Returns a sed command for JSON text. */
     private String pathSubstitution(String node) {
         var directory =
@@ -92,6 +115,7 @@ record NodeWrappers(EngineDirectoryLayout files) {
 
     private void write(String name, String script) throws IOException {
         var file = files.wrapper(name);
+        Files.createDirectories(file.resolveSibling(""));
         if (!Files.exists(file) || !Files.readString(file).equals(script)) {
             DurableFiles.write(file, script, DurableFiles.Mode.EXECUTABLE);
         }

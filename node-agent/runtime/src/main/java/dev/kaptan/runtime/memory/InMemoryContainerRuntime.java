@@ -148,7 +148,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
 
     @Override
     public CgroupDriver cgroupDriver() {
-        return CgroupDriver.SIMULATED;
+        return CgroupDriver.NONE;
     }
 
     @Override

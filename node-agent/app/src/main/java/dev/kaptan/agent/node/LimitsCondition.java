@@ -1,0 +1,59 @@
+package dev.kaptan.agent.node;
+
+import dev.kaptan.runtime.RuntimeFeature;
+
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The Node condition that exists only while the host cannot enforce some limits of Pods. */
+public final class LimitsCondition {
+
+    static final String TYPE = "LimitsNotEnforced";
+
+    private LimitsCondition() {}
+
+    /** Returns the condition without timestamps, or null if all limits are enforced. */
+    static @Nullable NodeCondition of(Set<RuntimeFeature> features) {
+        var message = describe(features);
+        return message == null
+                ? null
+                : new NodeConditionBuilder()
+                        .withType(TYPE)
+                        .withStatus("True")
+                        .withReason("CgroupsUnavailable")
+                        .withMessage(message)
+                        .build();
+    }
+
+    private static @Nullable String describe(Set<RuntimeFeature> features) {
+        if (!features.contains(RuntimeFeature.CGROUPS)) {
+            return "the host allows no cgroups: CPU, memory, process and device limits are not"
+                    + " enforced, and Pods have no metrics and cannot be paused";
+        }
+        var missing = new ArrayList<String>();
+        if (!features.contains(RuntimeFeature.CPU_QUOTA)) {
+            missing.add("the host has no cpu controller: CPU limits are not enforced");
+        }
+        if (!features.contains(RuntimeFeature.MEMORY_LIMIT)) {
+            missing.add(
+                    "the host has no memory controller: memory limits are not enforced, and Pods"
+                            + " have no metrics");
+        }
+        return missing.isEmpty() ? null : String.join("; ", missing);
+    }
+
+    /** Returns the condition's message, or an empty string if a Node does not have it. */
+    public static String message(List<NodeCondition> conditions) {
+        return conditions.stream()
+                .filter(each -> TYPE.equals(each.getType()))
+                .findFirst()
+                .map(NodeCondition::getMessage)
+                .orElse("");
+    }
+}

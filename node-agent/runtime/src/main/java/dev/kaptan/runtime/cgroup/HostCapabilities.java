@@ -1,0 +1,131 @@
+package dev.kaptan.runtime.cgroup;
+
+import dev.kaptan.runtime.RuntimeFeature;
+import dev.kaptan.service.DurableFiles;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What the host allows the embedded engine. The engine finds it out by trying, and records it
+ * beside its socket for the nodes (ADR 118).
+ *
+ * @param controllers the cgroup controllers that containers get; none if they get no cgroup at all
+ */
+public record HostCapabilities(Set<String> controllers) {
+
+    public static final String CPU = "cpu";
+    public static final String MEMORY = "memory";
+
+    /**
+     * Memory comes first: enabling only the others would turn a populated cgroup into a threaded
+     * one.
+     */
+    private static final List<String> CONTROLLERS = List.of(MEMORY, CPU, "pids");
+
+    public static final HostCapabilities ALL = new HostCapabilities(Set.copyOf(CONTROLLERS));
+
+    private static final HostCapabilities WITHOUT_CGROUPS = new HostCapabilities(Set.of());
+    private static final Logger LOG = LoggerFactory.getLogger(HostCapabilities.class);
+    private static final String FILE = "cgroup-controllers";
+
+    public HostCapabilities {
+        controllers = Set.copyOf(controllers);
+    }
+
+    /**
+     * Tries to create a top-level cgroup with each controller, and leaves it.
+     *
+     * @param needsDevices whether runc insists on the devices controller of cgroup v1, as it does
+     *     outside a user namespace
+     */
+    public static HostCapabilities probe(Path mountPoint, String cgroup, boolean needsDevices) {
+        try {
+            return new CgroupMounts(mountPoint).isUnified()
+                    ? probeVersion2(mountPoint, cgroup)
+                    : probeVersion1(mountPoint, cgroup, needsDevices);
+        } catch (IOException e) {
+            LOG.info("Containers get no cgroups: {}", e.toString());
+            return WITHOUT_CGROUPS;
+        }
+    }
+
+    private static HostCapabilities probeVersion2(Path root, String cgroup) throws IOException {
+        Files.createDirectories(root.resolve(cgroup));
+        var available = CgroupfsTree.names(root.resolve("cgroup.controllers"));
+        var usable = CONTROLLERS.stream().filter(available::contains).toList();
+        CgroupfsTree.enableControllers(root, usable);
+        return new HostCapabilities(Set.copyOf(usable));
+    }
+
+    /** runc skips a hierarchy that is not mounted, but fails on one that is read-only. */
+    private static HostCapabilities probeVersion1(Path root, String cgroup, boolean needsDevices)
+            throws IOException {
+        var mounted = CONTROLLERS.stream().filter(name -> isMounted(root.resolve(name))).toList();
+        if (needsDevices && !isMounted(root.resolve("devices"))) {
+            throw new IOException("the devices controller is not mounted");
+        }
+        for (var name : mounted) {
+            Files.createDirectories(root.resolve(name).resolve(cgroup));
+        }
+        return new HostCapabilities(Set.copyOf(mounted));
+    }
+
+    private static boolean isMounted(Path hierarchy) {
+        return Files.exists(hierarchy.resolve("cgroup.procs"));
+    }
+
+    /** Records this value for the clients of an engine. */
+    public void recordFor(Path socket) throws IOException {
+        if (equals(ALL)) {
+            Files.deleteIfExists(socket.resolveSibling(FILE));
+        } else {
+            DurableFiles.write(
+                    socket.resolveSibling(FILE), String.join("\n", new TreeSet<>(controllers)));
+        }
+    }
+
+    /** Returns what an engine has recorded. One that has recorded nothing lacks nothing. */
+    public static HostCapabilities recordedFor(Path socket) {
+        var file = socket.resolveSibling(FILE);
+        try {
+            return Files.exists(file)
+                    ? new HostCapabilities(Set.copyOf(Files.readAllLines(file)))
+                    : ALL;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public boolean hasCgroups() {
+        return !controllers.isEmpty();
+    }
+
+    public boolean has(String controller) {
+        return controllers.contains(controller);
+    }
+
+    /** Returns the features that an engine lacks on this host. */
+    public Set<RuntimeFeature> missingFeatures() {
+        var missing = EnumSet.noneOf(RuntimeFeature.class);
+        if (!has(CPU)) {
+            missing.add(RuntimeFeature.CPU_QUOTA);
+        }
+        if (!has(MEMORY)) {
+            missing.add(RuntimeFeature.MEMORY_LIMIT);
+        }
+        if (!hasCgroups()) {
+            missing.addAll(List.of(RuntimeFeature.CGROUPS, RuntimeFeature.HUGE_PAGE_LIMIT));
+        }
+        return missing;
+    }
+}
