@@ -178,9 +178,10 @@ public final class IpAddress {
         return bytes.length == 4 ? IpFamily.IPV4 : IpFamily.IPV6;
     }
 
-    /** Returns the address that is {@code distance} higher, wrapping around after the last one. */
+    /** Returns the address that is {@code distance} higher, wrapping around at either end. */
     public IpAddress plus(BigInteger distance) {
-        byte[] sum = number().add(distance).setBit(bits()).toByteArray();
+        var size = BigInteger.ONE.shiftLeft(bits());
+        byte[] sum = number().add(distance).mod(size).add(size).toByteArray();
         return new IpAddress(Arrays.copyOfRange(sum, sum.length - bytes.length, sum.length));
     }
 
