@@ -22,6 +22,7 @@ public record ClusterPauser(ClusterHandle cluster) {
      *
      * @return false if it was paused already
      * @throws IllegalArgumentException if it is stopped or still starting
+     * @throws IOException if containers keep running, as they do without cgroups
      */
     public boolean pause() throws IOException, InterruptedException {
         var state = cluster.state();
@@ -31,7 +32,13 @@ public record ClusterPauser(ClusterHandle cluster) {
         // Suspend the JVM first; otherwise liveness probes would fail and restart the containers.
         Platform.current().setSuspended(process, true);
         setAgentsSuspended(true);
-        containers().setPaused(containers().running(cluster.layout().podUids()), true);
+        var pods = cluster.layout().podUids();
+        if (!containers().setPaused(containers().running(pods), true)
+                && !containers().running(pods).isEmpty()) {
+            throw new IOException(
+                    "Kaptan is paused, but some containers cannot be paused and keep running: %s resumes it"
+                            .formatted(cluster.command("resume")));
+        }
         return !paused;
     }
 
