@@ -58,6 +58,15 @@ class OidcSettingsTest {
     }
 
     @Test
+    void namesTheFieldOfACertificateThatIsNone() {
+        var file = settings("sub", "").configuration();
+        file.withObject("/jwt/0/issuer").put("certificateAuthority", "/etc/ssl/provider.crt");
+        assertThatThrownBy(() -> AuthenticationConfigFile.parse(file))
+                .hasMessage(
+                        "jwt[0].issuer.certificateAuthority: must be certificates in PEM format");
+    }
+
+    @Test
     void reportsInvalidSettings() {
         assertThatThrownBy(() -> settings("http://a.example", "sub", "", Set.of("RS256")).issuer())
                 .hasMessage("kaptan.gateway.oidc.*: jwt[0].issuer.url: URL scheme must be https");
