@@ -46,7 +46,6 @@ final class CriContainerClient {
     private final CriClient criClient;
     private final String node;
     private final Supplier<HostCapabilities> host;
-
     private final CriSandboxClient sandboxes;
 
     private final CriContainerConfigFactory configFactory;

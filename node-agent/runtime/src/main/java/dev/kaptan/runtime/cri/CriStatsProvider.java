@@ -21,7 +21,6 @@ final class CriStatsProvider {
     private final CriClient criClient;
     private final CriContainerClient containers;
     private final Supplier<HostCapabilities> host;
-
     private final CgroupStatsReader cgroups = CgroupStatsReader.ofHost();
 
     CriStatsProvider(

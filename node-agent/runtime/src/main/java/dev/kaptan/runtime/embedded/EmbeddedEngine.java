@@ -201,10 +201,9 @@ public final class EmbeddedEngine {
     }
 
     private EngineBinaries adaptToHost(EngineBinaries binaries) throws IOException {
+        var ids = Path.of("/proc/self/uid_map"); // absent if the kernel has no user namespaces
         boolean inUserNamespace =
-                !Files.readAllLines(Path.of("/proc/self/uid_map"))
-                        .getFirst()
-                        .endsWith(" 4294967295");
+                Files.exists(ids) && !Files.readAllLines(ids).getFirst().endsWith(" 4294967295");
         var host = HostCapabilities.probe(CgroupTree.MOUNT_POINT, files.cgroup(), !inUserNamespace);
         host.recordFor(files.socket());
         if (host.hasCgroups()) {
