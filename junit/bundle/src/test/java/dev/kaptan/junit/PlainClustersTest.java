@@ -98,13 +98,15 @@ class PlainClustersTest {
         return new ConfigMapBuilder().withNewMetadata().withName(name).endMetadata().build();
     }
 
+    /** This test has the plugin API. The example projects lack it, and share no fabric8. */
     @Test
-    void theClusterUsesNoClassOfTheTestButTheBridge() throws ClassNotFoundException {
+    void theClusterSharesOnlyTheBridgeAndTheTypesOfPlugins() throws ClassNotFoundException {
         try (var cluster = Kaptan.start()) {
             var loader = cluster.clock().getClass().getClassLoader();
-            for (var shared : List.of(KubernetesClient.class, org.slf4j.Logger.class)) {
-                assertThat(loader.loadClass(shared.getName())).isNotSameAs(shared);
-            }
+            assertThat(loader.loadClass(KubernetesClient.class.getName()))
+                    .isSameAs(KubernetesClient.class);
+            assertThat(loader.loadClass(org.slf4j.Logger.class.getName()))
+                    .isNotSameAs(org.slf4j.Logger.class);
             for (var name :
                     List.of(
                             Test.class.getName(),
