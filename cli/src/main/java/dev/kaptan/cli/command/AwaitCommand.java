@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,21 +105,31 @@ public final class AwaitCommand implements Callable<Integer> {
                     ? null
                     : "a node";
         } catch (KubernetesClientException e) {
-            return client.getMasterUrl().toString();
+            return "%s (%s)".formatted(client.getMasterUrl(), e.getMessage());
         }
     }
 
-    /** After a restart, a Node is Ready by its earlier status until its Lease has expired. */
+    /**
+     * After a restart, a Node is Ready by its earlier status until its Lease has expired. The
+     * status has to do for a client that may not read Leases, such as the chart's test.
+     */
     private static boolean isReady(KubernetesClient client, Node node) {
         if (!Readiness.isNodeReady(node)) {
             return false;
         }
-        var lease =
-                client.leases()
-                        .inNamespace("kube-node-lease")
-                        .withName(node.getMetadata().getName())
-                        .get();
-        var renewed = lease == null ? null : lease.getSpec().getRenewTime();
-        return renewed != null && renewed.toInstant().plus(LEASE_AGE).isAfter(Instant.now());
+        try {
+            var lease =
+                    client.leases()
+                            .inNamespace("kube-node-lease")
+                            .withName(node.getMetadata().getName())
+                            .get();
+            var renewed = lease == null ? null : lease.getSpec().getRenewTime();
+            return renewed != null && renewed.toInstant().plus(LEASE_AGE).isAfter(Instant.now());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                return true;
+            }
+            throw e;
+        }
     }
 }
