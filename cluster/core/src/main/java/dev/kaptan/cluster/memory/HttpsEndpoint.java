@@ -67,7 +67,7 @@ public final class HttpsEndpoint implements AutoCloseable {
                                 TlsContexts.trustManager(trusted), Clock.systemUTC())));
     }
 
-    /** An RSA key is slow to generate, so the clusters of a JVM each certify the same one. */
+    /** An RSA key takes up to a second, so the clusters of a JVM each certify the same one. */
     private static final class ClientKey {
         static final KeyPair PAIR = CertificateAuthority.newKeyPair(CertificateProfile.KeyType.RSA);
     }

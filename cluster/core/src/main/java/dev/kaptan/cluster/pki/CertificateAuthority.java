@@ -35,19 +35,15 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
 
     public static KeyPair newKeyPair(KeyType type) {
         try {
-            return switch (type) {
-                case EC -> newEcKeyPair();
-                case RSA -> RsaKeyGenerator.generate(RANDOM);
-            };
+            var generator = KeyPairGenerator.getInstance(type.name());
+            switch (type) {
+                case EC -> generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
+                case RSA -> generator.initialize(2048, RANDOM);
+            }
+            return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK cannot generate " + type + " keys", e);
         }
-    }
-
-    private static KeyPair newEcKeyPair() throws GeneralSecurityException {
-        var generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
-        return generator.generateKeyPair();
     }
 
     /** Generates the key pair of a CA, or the one that signs service account tokens. */

@@ -52,8 +52,8 @@ public record CertificateProfile(
     }
 
     /**
-     * Returns the profile of a component's client certificate. It uses an EC key, which is much
-     * faster to generate.
+     * Returns the profile of a component's client certificate. It uses an EC key, because a new JVM
+     * needs up to a second for each RSA key.
      */
     public static CertificateProfile component(String user, String... groups) {
         return new CertificateProfile(
