@@ -78,9 +78,12 @@ public record FileStat(
     /**
      * Applies this owner and group to another file. The kernel then clears that file's setuid and
      * setgid bits.
+     *
+     * @param other a file of this type, or the path of its descriptor, which is a link to follow
      */
     public void copyOwnerTo(Path other) throws IOException {
-        Files.setAttribute(other, "unix:uid", owner, LinkOption.NOFOLLOW_LINKS);
-        Files.setAttribute(other, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
+        var options = isLink() ? new LinkOption[] {LinkOption.NOFOLLOW_LINKS} : new LinkOption[0];
+        Files.setAttribute(other, "unix:uid", owner, options);
+        Files.setAttribute(other, "unix:gid", group, options);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -239,6 +240,22 @@ class DirectoryCopierTest {
             stop.set(true);
             attacker.join();
         }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    void everyKindOfEntryKeepsItsOwner() throws Exception {
+        shell(
+                source,
+                """
+                mkdir -p a/b empty; echo x >a/b/file; ln a/b/file hard; ln -s a link
+                id=100; for each in $(find .); do id=$((id + 2)); chown -h $id:$((id + 1)) $each; done
+                """);
+
+        copy();
+
+        var owners = "find . -printf '%P %U %G\\n' | sort";
+        assertThat(shell(target, owners)).isEqualTo(shell(source, owners));
     }
 
     private void swap(Path outside, AtomicBoolean stop) {
