@@ -137,6 +137,7 @@ class ExploreIT {
         assertThat(result.exitCode()).isEqualTo(2);
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -326,6 +327,7 @@ class ExploreIT {
                 .contains("names your own kubeconfig");
     }
 
+    @Tag("extended")
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void upstreamsDeploymentControllerHasNoFindings() throws IOException {
