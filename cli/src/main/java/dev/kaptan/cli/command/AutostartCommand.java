@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -161,7 +162,9 @@ final class AutostartCommand implements Callable<Integer> {
                                                 layout.bootEnvironment(),
                                                 environment)));
         var replaceable =
-                Platform.current().isRoot() ? replaceableByOthers(cluster) : Set.<String>of();
+                Platform.current().isRoot() && !Rootless.isEntered()
+                        ? replaceableByOthers(cluster)
+                        : Set.<String>of();
         if (!replaceable.isEmpty()) {
             warnings.add(
                     "Warning: other users can become root by replacing what root runs at boot: "

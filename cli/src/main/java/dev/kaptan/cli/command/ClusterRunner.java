@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.standalone.api.UiLoginLinkFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
@@ -10,8 +10,6 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.join.NodeRoles;
 import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.pki.ClusterPki;
-import dev.kaptan.standalone.pki.ClusterRootKeys;
-import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.process.ClusterProcess;
 import dev.kaptan.standalone.process.ClusterReadiness;
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -128,7 +125,7 @@ final class ClusterRunner implements AutoCloseable {
                             summary
                                     + PodNetworkModePublisher.publish(admin, mode)
                                     + EngineCommand.notice(options.dataDirectory())
-                                    + expiryWarnings(options)
+                                    + warnings(options)
                                     + manifests.describe()
                                     + UiLoginLinkFactory.describe(admin)
                                     + note
@@ -141,17 +138,12 @@ final class ClusterRunner implements AutoCloseable {
 
     /** Replaces the publisher, whose client does not outlive a restart of the services. */
     private void publishPorts(ClusterOptions options) {
-        var engine = NodeContainerEnvironment.publishingEngine();
+
         if (publisher != null) {
             publisher.close();
         }
-        if (engine != null) {
-            publisher =
-                    new PortPublisher(
-                            openAdminClient(),
-                            engine,
-                            options.features().components().runs(BuiltInComponent.SERVICELB.key()),
-                            options.services().loadBalancerRange());
+        if (PortPublisher.isNeeded()) {
+            publisher = PortPublisher.start(openAdminClient(), options);
         }
     }
 
@@ -169,10 +161,9 @@ final class ClusterRunner implements AutoCloseable {
         }
     }
 
-    private static String expiryWarnings(ClusterOptions options) throws IOException {
-        return new ClusterRootKeys(options.dataDirectory())
-                .expiryWarnings(Instant.now()).stream()
-                        .map("  Warning: %s%n"::formatted)
-                        .collect(Collectors.joining());
+    private static String warnings(ClusterOptions options) throws IOException {
+        return StatusReport.hostWarnings(options.dataDirectory()).stream()
+                .map("  Warning: %s%n"::formatted)
+                .collect(Collectors.joining());
     }
 }

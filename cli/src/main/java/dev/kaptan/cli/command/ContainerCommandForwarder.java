@@ -1,14 +1,10 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,10 +19,8 @@ import java.util.stream.Stream;
 /**
  * Runs a command in the container of its cluster, if the cluster has one. The files that it names
  * are copied in or out.
- *
- * @param parsed the result for the root command, which has a subcommand
  */
-record ContainerCommandForwarder(ParseResult parsed) {
+record ContainerCommandForwarder(Invocation invocation) {
 
     /** The other commands work on the host's copy of the credentials, or on no cluster. */
     static final Set<String> FORWARDED =
@@ -59,24 +52,16 @@ record ContainerCommandForwarder(ParseResult parsed) {
                     "migrate-state", "it cannot use an external etcd",
                     "token", "it cannot have other hosts");
 
-    /** With one of these, a command works on another store than the cluster's. */
-    private static final List<String> OTHER_STORE = List.of("--endpoints", "--member-dir");
-
     private static final List<String> SELECTORS = List.of("--name", "--data-dir");
 
     /** Returns the exit code, or nothing if the command must run on this host. */
     OptionalInt forward() throws IOException, InterruptedException {
-        var command = parsed.subcommand().commandSpec().name();
+        var command = invocation.command();
         if ((!FORWARDED.contains(command) && !UNSUPPORTED.containsKey(command))
-                || levels().anyMatch(ParseResult::isUsageHelpRequested)
-                || levels().anyMatch(level -> level.commandSpec().name().equals(ImageCommand.BUILD))
-                || OTHER_STORE.stream().anyMatch(option -> value(option) != null)) {
+                || !invocation.usesCluster()) {
             return OptionalInt.empty();
         }
-        var directory = value("--data-dir");
-        var cluster =
-                ClusterSelectionOptions.select(
-                        value("--name"), directory == null ? null : Path.of(directory));
+        var cluster = invocation.cluster();
         var engine = cluster.outerEngine();
         if (engine == null) {
             return OptionalInt.empty();
@@ -90,7 +75,10 @@ record ContainerCommandForwarder(ParseResult parsed) {
             return OptionalInt.of(
                     command.equals("down")
                             ? container.down(
-                                    parsed.subcommand().hasMatchedOption(DownCommand.KEEP_PODS))
+                                    invocation
+                                            .parsed()
+                                            .subcommand()
+                                            .hasMatchedOption(DownCommand.KEEP_PODS))
                             : run(command, container));
         }
     }
@@ -98,14 +86,17 @@ record ContainerCommandForwarder(ParseResult parsed) {
     private int run(String command, ContainerCluster container)
             throws IOException, InterruptedException {
         container.requireContainer();
-        var arguments = withoutSelectors(parsed.originalArgs());
+        var parsed = invocation.parsed();
+        var arguments = withoutSelectors(invocation.arguments());
         var files =
-                levels().flatMap(level -> level.matchedArgs().stream())
+                invocation
+                        .levels()
+                        .flatMap(level -> level.matchedArgs().stream())
                         .filter(ContainerCommandForwarder::isFile)
                         .toList();
-        var invoked = parsed.subcommand().commandSpec().userObject();
+
         var export =
-                invoked instanceof SnapshotCommand snapshot && snapshot.isExport()
+                invocation.instance() instanceof SnapshotCommand snapshot && snapshot.isExport()
                         ? snapshot
                         : null;
         var output =
@@ -182,16 +173,5 @@ record ContainerCommandForwarder(ParseResult parsed) {
             }
         }
         return kept;
-    }
-
-    private Stream<ParseResult> levels() {
-        return Stream.iterate(parsed, Objects::nonNull, ParseResult::subcommand);
-    }
-
-    private @Nullable String value(String option) {
-        return levels().filter(level -> level.hasMatchedOption(option))
-                .map(level -> level.matchedOption(option).originalStringValues().getLast())
-                .findFirst()
-                .orElse(null);
     }
 }

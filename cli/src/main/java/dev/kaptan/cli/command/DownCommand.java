@@ -11,6 +11,7 @@ import dev.kaptan.standalone.engine.StoppedNodeCleaner;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.supervisor.RootlessHost;
 import dev.kaptan.standalone.volumes.PodPauser;
 
 import picocli.CommandLine.Command;
@@ -96,6 +97,7 @@ final class DownCommand implements Callable<Integer> {
                 EmbeddedEngine.shutDown(embedded.directory());
             }
             new LeftoverServiceRulesCleaner(cluster.directory(), List.of()).remove(engine);
+            new RootlessHost(cluster.layout()).release();
         }
     }
 

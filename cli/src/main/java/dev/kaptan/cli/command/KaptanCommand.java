@@ -233,12 +233,13 @@ public final class KaptanCommand implements Runnable {
     }
 
     private static int dispatch(ParseResult parsed) {
-        OptionalInt forwarded;
+        var forwarded = OptionalInt.empty();
         try {
-            forwarded =
-                    parsed.hasSubcommand()
-                            ? new ContainerCommandForwarder(parsed).forward()
-                            : OptionalInt.empty();
+            if (parsed.hasSubcommand()) {
+                var invocation = new Invocation(parsed);
+                new RootlessCommandForwarder(invocation).forward();
+                forwarded = new ContainerCommandForwarder(invocation).forward();
+            }
         } catch (IOException | InterruptedException | RuntimeException e) {
             throw new ExecutionException(
                     parsed.commandSpec().commandLine(), "the command failed", e);

@@ -19,6 +19,7 @@ import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
 import dev.kaptan.standalone.process.LocalStoreMemberRemover;
+import dev.kaptan.standalone.supervisor.RootlessHost;
 
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,7 @@ public final class ResetCommand implements Callable<Integer> {
             var outerEngine = cluster.outerEngine();
             if (outerEngine == null) {
                 removeFromHost(dataDirectory);
+                new RootlessHost(cluster.layout()).release();
             } else {
                 removeContainer(cluster, outerEngine);
             }

@@ -79,6 +79,7 @@ final class RunAgentServiceCommand implements Callable<Integer> {
         }
         var credentials = new Credentials.Kubeconfig(publisherKubeconfig, server.toString());
         var client = KubernetesClientFactory.open(credentials, "port-publisher");
-        return new PortPublisher(client, engine, true, ServiceNetwork.DEFAULT.loadBalancerRange());
+        return PortPublisher.throughEngine(
+                client, engine, true, ServiceNetwork.DEFAULT.loadBalancerRange());
     }
 }

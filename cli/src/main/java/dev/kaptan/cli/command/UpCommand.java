@@ -2,11 +2,14 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.cluster.snapshot.SnapshotFile;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.container.OuterEngineSelector;
 import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -123,6 +126,16 @@ final class UpCommand implements Callable<Integer> {
         }
         reportRunning(cluster, state);
         return 0;
+    }
+
+    /** Reads only the manifest, so that it asks for no passphrase. */
+    boolean clonesSimulatedCluster() throws IOException {
+        return from != null
+                && ClusterMetadata.SIMULATED.equals(
+                        SnapshotFile.open(from)
+                                .requireExport()
+                                .options()
+                                .get(ClusterSetting.ENGINE.key()));
     }
 
     private @Nullable String requestedEngine(ClusterHandle cluster) throws IOException {
@@ -242,6 +255,10 @@ final class UpCommand implements Callable<Integer> {
     private static String browserHint(ClusterHandle cluster, SupervisorClient.Ready ready) {
         if (cluster.isSimulated()) {
             return "# simulated Pods serve no traffic";
+        }
+        if (ready.servicesWork() && Rootless.isEntered()) {
+            return "kubectl expose deployment hello --port 8080 --target-port 80 --type"
+                    + " LoadBalancer  # http://localhost:8080 opens in a browser";
         }
         return ready.servicesWork()
                 ? "kubectl expose deployment hello --port 80 --type LoadBalancer  # kubectl get"

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.doctor;
 
+import dev.kaptan.linux.Rootless;
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
@@ -14,6 +16,8 @@ import dev.kaptan.standalone.platform.DoctorReportPrinter;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.platform.UserDirectories;
+import dev.kaptan.standalone.platform.rootless.ClusterNamespaces;
+import dev.kaptan.standalone.platform.rootless.Uplink;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +66,7 @@ public record DoctorChecks(
                 .ifPresent(diagnosis::problem);
     }
 
-    private void checkEngine() {
+    private void checkEngine() throws InterruptedException {
         var platform = Platform.current();
         var dockerHost =
                 cluster.isSimulated()
@@ -74,6 +78,8 @@ public record DoctorChecks(
             diagnosis.ok("the containers of this cluster are simulated: it needs no engine");
         } else if (NodeContainerEnvironment.isPresent()) {
             diagnosis.ok("the cluster runs in a container, with its embedded engine");
+        } else if (Rootless.isEntered()) {
+            checkRootless();
         } else if (dockerHost != null) {
             diagnosis.note("DOCKER_HOST or the Docker context selects the engine at " + dockerHost);
         } else if (EngineSelector.acceptsConnections(DOCKER_SOCKET)) {
@@ -92,9 +98,32 @@ public record DoctorChecks(
                     "the Docker engine does not respond at " + DOCKER_SOCKET + ": start it");
         } else {
             diagnosis.problem(
-                    "no container engine: install Docker, run Kaptan as root on Linux, or use "
-                            + cluster.command("up")
-                            + " --engine simulated");
+                    "no container engine: install Docker, or use %s --engine simulated%s"
+                            .formatted(
+                                    cluster.command("up"),
+                                    platform.isContainerHost() ? namespaceProblem() : ""));
+        }
+    }
+
+    private static String namespaceProblem() throws InterruptedException {
+        try {
+            ClusterNamespaces.create();
+            return "";
+        } catch (IOException denied) {
+            return ". The embedded engine cannot run, because " + denied.getMessage();
+        }
+    }
+
+    private void checkRootless() {
+        diagnosis.ok("no root: Kaptan runs its embedded engine in a user namespace");
+        if (UserNamespace.hasSingleId()) {
+            diagnosis.note(
+                    "you have no subordinate IDs, so only containers that run as root start: sudo apt-get install uidmap; if /etc/subuid does not list you, sudo usermod --add-subuids 1000000-1065535 --add-subgids 1000000-1065535 $USER; then %s and %s"
+                            .formatted(cluster.command("down"), cluster.command("up")));
+        }
+        var problem = Uplink.deviceProblem();
+        if (problem != null) {
+            diagnosis.problem("images cannot be pulled, because " + problem);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.status;
 
 import dev.kaptan.cli.output.MemberTable;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -34,7 +35,7 @@ import java.util.Optional;
  * @param api the API server's URL
  * @param apiState {@code ok}, or why the API server does not respond
  * @param problems a full disk, lost keys, and Secrets that cannot be read
- * @param warnings CAs that expire within a year, and advice on size
+ * @param warnings CAs that expire within a year, a missing uplink, and advice on size
  * @param manifests a summary of the applied manifests, followed by any errors
  * @param skipped the objects that components cannot process
  * @param storeProblem why no store member responds; empty if one does
@@ -77,8 +78,7 @@ public record StatusReport(
             String storeProblem)
             throws IOException {
         var manifests = new ManifestsOptionHandler(dataDirectory).lastReport();
-        var warnings =
-                new ArrayList<>(new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now()));
+        var warnings = hostWarnings(dataDirectory);
         var problems = new ArrayList<String>();
         try {
             new ClusterRootKeys(dataDirectory).requireComplete();
@@ -123,6 +123,16 @@ public record StatusReport(
                         restarts);
             }
         }
+    }
+
+    /** Returns the CAs that expire soon, and why a cluster without root has no uplink. */
+    public static List<String> hostWarnings(Path dataDirectory) throws IOException {
+        var warnings =
+                new ArrayList<>(new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now()));
+        Optional.of(Rootless.HostFact.UPLINK_FAILURE.read())
+                .filter(each -> !each.isEmpty())
+                .ifPresent(warnings::add);
+        return warnings;
     }
 
     /** A list fails if any Secret cannot be decrypted, whatever its limit. */

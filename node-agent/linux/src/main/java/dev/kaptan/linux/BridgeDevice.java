@@ -136,6 +136,12 @@ public final class BridgeDevice {
         return SIOCSIFFLAGS;
     }
 
+    /** Brings up the loopback interface of the calling thread's network namespace. */
+    static boolean startLoopback() {
+        return withInterface(
+                "lo", (request, kernel) -> kernel.call(SIOCGIFFLAGS) && kernel.call(up(request)));
+    }
+
     /** Removes a bridge. Returns false if it does not exist or cannot be removed. */
     public static boolean remove(String name) {
         return withInterface(

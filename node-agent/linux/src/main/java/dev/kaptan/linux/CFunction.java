@@ -27,10 +27,15 @@ public enum CFunction {
     SOCKET,
     STATVFS,
     SYNCFS,
+    SYSCALL,
     UMASK;
 
     /** The number of arguments that a binding passes. A function ignores those beyond its own. */
     public static final int ARGUMENTS = 4;
+
+    /** A structure of a count and a pointer to that many elements, such as {@code sock_fprog}. */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record CountedArray(int count, byte[] elements) {}
 
     private static volatile CBinding binding = new ForeignFunctionBinding();
 
@@ -48,8 +53,8 @@ public enum CFunction {
      * Calls the function.
      *
      * @param arguments each an {@code Integer} or {@code Long}; a {@code byte[]}, which the
-     *     function may change; a {@code String}, passed in UTF-8; or a {@code String[]}, passed
-     *     with a null pointer at its end
+     *     function may change; a {@code String}, passed in UTF-8; a {@code String[]}, passed with a
+     *     null pointer at its end; or a {@link CountedArray}
      * @return the result, or the negated {@code errno} if the result is -1
      */
     public long call(Object... arguments) {
@@ -88,6 +93,13 @@ public enum CFunction {
                 }
                 yield call.copy(pointers.array());
             }
+            case CountedArray array ->
+                    call.copy(
+                            ByteBuffer.allocate(2 * Long.BYTES)
+                                    .order(ByteOrder.nativeOrder())
+                                    .putLong(array.count())
+                                    .putLong(call.copy(array.elements()))
+                                    .array());
             default -> throw new IllegalArgumentException("cannot pass " + argument.getClass());
         };
     }

@@ -52,20 +52,20 @@ public final class NodeNamespace {
 
     private static <T extends NetworkChannel> T openIn(long process, SocketOpener<T> opener) {
         try {
-            enter(String.valueOf(process));
+            enter(Path.of("/proc/" + process + "/ns/net"));
             try {
                 return opener.open();
             } finally {
-                enter("self"); // waking the caller may start a carrier thread
+                enter(Path.of("/proc/self/ns/net")); // waking the caller may start a carrier thread
             }
         } catch (IOException e) {
             throw new CompletionException(e);
         }
     }
 
-    /** Moves the calling thread to the network namespace of a process's first thread. */
-    private static void enter(String process) throws IOException {
-        long file = CFunction.OPEN.call("/proc/" + process + "/ns/net", O_CLOEXEC);
+    /** Moves the calling thread to a network namespace. */
+    static void enter(Path namespace) throws IOException {
+        long file = CFunction.OPEN.call(namespace.toString(), O_CLOEXEC);
         long result = file < 0 ? file : CFunction.SETNS.call(file, CLONE_NEWNET);
         CFunction.CLOSE.call(file);
         if (result < 0) {

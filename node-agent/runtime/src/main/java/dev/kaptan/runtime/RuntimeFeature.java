@@ -2,8 +2,8 @@ package dev.kaptan.runtime;
 
 /**
  * An optional feature of a container engine or host. If a feature is missing, limits and security
- * profiles that need it are skipped with a warning. Privileged containers, CDI devices and strict
- * groups are rejected instead.
+ * profiles that need it are skipped with a warning. Privileged containers, other users than root,
+ * CDI devices and strict groups are rejected instead.
  */
 public enum RuntimeFeature {
     /** Processes may be protected from the out-of-memory killer (needs CAP_SYS_RESOURCE). */
@@ -12,10 +12,10 @@ public enum RuntimeFeature {
     PRIVILEGED,
     /** Seccomp profiles are enforced. */
     SECCOMP,
-    /**
-     * Containers have cgroups, which also restrict their devices and processes, and can pause them.
-     */
+    /** Containers have cgroups, which also restrict their devices and processes. */
     CGROUPS,
+    /** Containers can have other users than root, and files can have other owners. */
+    USER_IDS,
     /** Memory limits are enforced. */
     MEMORY_LIMIT,
     /** CPU quotas are enforced. */

@@ -31,10 +31,10 @@ class PortabilityTest {
         for (var file : SourceTree.mainFiles()) {
             if (COMMAND_SOURCES.stream().anyMatch(file::startsWith)
                     && LINUX_ONLY.matcher(Files.readString(file)).find()) {
-                packages.add(file.getParent().getFileName().toString());
+                packages.add(file.getParent().toString().replaceFirst(".*/dev/kaptan/", ""));
             }
         }
-        assertThat(packages).containsExactly("platform");
+        assertThat(packages).containsExactly("standalone/platform", "standalone/platform/rootless");
     }
 
     /** The JDK on the PATH may be older than the one that builds. */

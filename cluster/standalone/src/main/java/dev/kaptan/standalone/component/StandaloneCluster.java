@@ -34,7 +34,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.metrics.ServiceMetrics;
-import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.standalone.publish.PortPublisher;
 import dev.kaptan.standalone.store.StoreComponent;
 import dev.kaptan.state.node.StateNode;
 
@@ -88,7 +88,7 @@ public final class StandaloneCluster implements Backend {
                         .backend(this)
                         .plugins(options.features().components().plugins().all())
                         .disable(options.features().components().disabled());
-        if (NodeContainerEnvironment.publishingEngine() != null) {
+        if (PortPublisher.isNeeded()) {
             builder.disable(BuiltInComponent.SERVICELB.key()); // the port publisher takes its place
         }
         return builder.build();

@@ -5,6 +5,7 @@ import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.embedded.NodeNetwork;
 import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -79,6 +80,11 @@ public record ClusterOptions(
                     "--apiserver-advertise-address must be the IPv4 address of this host on your"
                             + " network, such as 192.168.1.5, not "
                             + advertiseAddress);
+        }
+        if ((advertiseAddress != null || allowExternalTraffic) && Rootless.isEntered()) {
+            throw new IllegalArgumentException(
+                    "other hosts cannot reach a cluster that runs without root and without Docker:"
+                            + " omit --apiserver-advertise-address and --allow-external-traffic");
         }
         if (controlPlane != null) {
             requireOneMember(controlPlane, port, stateMembers, nodes);

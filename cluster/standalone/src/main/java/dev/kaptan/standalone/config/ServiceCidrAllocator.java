@@ -9,6 +9,7 @@ import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.standalone.platform.UserDirectories;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -38,7 +39,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
         var shared =
                 Files.isWritable(host)
                         ? host.resolve("kaptan")
-                        : Path.of(System.getProperty("user.home"), ".local/state/kaptan");
+                        : UserDirectories.home().resolve(".local/state/kaptan");
         return new ServiceCidrAllocator(
                 dataDirectory.toAbsolutePath().normalize(),
                 new CidrClaims(shared.resolve("service-ranges")));

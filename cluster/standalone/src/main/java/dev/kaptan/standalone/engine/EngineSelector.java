@@ -82,6 +82,32 @@ public record EngineSelector(
                 .choose();
     }
 
+    /**
+     * Returns whether the cluster would get the embedded engine if this process were root. Changes
+     * nothing.
+     */
+    public static boolean prefersEmbedded(Path dataDirectory, @Nullable String requested) {
+        if (requested != null) {
+            return requested.equals(EMBEDDED);
+        }
+        var metadata = ClusterMetadata.read(dataDirectory);
+        var asRoot =
+                new EngineSelector(
+                        dataDirectory,
+                        null,
+                        dockerHost(dataDirectory),
+                        Path.of(DockerSettings.DEFAULT_SOCKET),
+                        true,
+                        EmbeddedEngine::podRange);
+        return !metadata.isSimulated()
+                && metadata.outerEngine() == null
+                && asRoot.defaultsToEmbedded();
+    }
+
+    private boolean defaultsToEmbedded() {
+        return EmbeddedEngine.isSetUp(directory()) || wasEmbeddedRequested() || canUseEmbedded();
+    }
+
     /** A Docker context selects only a cluster's first engine. {@code up} reports a broken one. */
     private static @Nullable String dockerHost(Path dataDirectory) {
         try {
@@ -118,9 +144,7 @@ public record EngineSelector(
             return new NodeEngine.Simulated();
         }
         if (requested == null) {
-            return embeddedSetUp || wasEmbeddedRequested() || canUseEmbedded()
-                    ? embedded()
-                    : docker();
+            return defaultsToEmbedded() ? embedded() : docker();
         }
         if (requested.equals(EMBEDDED)) {
             if (!embeddedSetUp && !wasEmbeddedRequested() && hasPods()) {

@@ -33,6 +33,9 @@ public sealed interface CommandLineBuilder permits JvmCommandLineBuilder, Native
     /** Like {@link #cluster}, for a server that lives only as long as a test suite. */
     List<String> testServer(List<String> properties, String mainClass) throws IOException;
 
-    /** Returns the command line of a process that needs few classes, and little memory and CPU. */
+    /**
+     * Returns the command line of a process that needs few classes and little CPU. Its heap grows
+     * only with the connections that it relays.
+     */
     List<String> helper(String mainClass) throws IOException;
 }

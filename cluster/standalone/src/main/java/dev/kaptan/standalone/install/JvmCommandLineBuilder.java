@@ -140,7 +140,7 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
                 program().toString(),
                 "-XX:+UseSerialGC",
                 "-Xms4m",
-                "-Xmx32m",
+                "-Xmx512m",
                 "-Xss256k",
                 "-Xint",
                 "-XX:-UsePerfData",

@@ -29,7 +29,7 @@ record NativeCommandLineBuilder(Path program) implements CommandLineBuilder {
 
     @Override
     public List<String> helper(String mainClass) {
-        return command(List.of("-Xmx32m", "-Xmn2m"), mainClass);
+        return command(List.of("-Xmx512m", "-Xmn2m"), mainClass);
     }
 
     private List<String> command(List<String> options, String mainClass) {

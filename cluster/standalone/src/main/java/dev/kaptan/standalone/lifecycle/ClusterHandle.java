@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.lifecycle;
 
 import dev.kaptan.helpers.text.ShellQuoting;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -19,6 +20,8 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The cluster that a command operates on. It may be stopped, or not exist at all. */
 public record ClusterHandle(Installation installation, Path directory) {
@@ -85,6 +88,16 @@ public record ClusterHandle(Installation installation, Path directory) {
     /** Returns the address of the engine that runs the cluster's container; null if it has none. */
     public @Nullable String outerEngine() {
         return ClusterMetadata.read(directory).outerEngine();
+    }
+
+    /** Returns the processes that have the cluster's namespaces, finding each only when needed. */
+    public Stream<ProcessHandle> processes() {
+        var finder = new ClusterProcessFinder(layout());
+        return Stream.<Supplier<Stream<ProcessHandle>>>of(
+                        () -> Stream.ofNullable(finder.cluster()),
+                        () -> Stream.ofNullable(finder.supervisor()),
+                        () -> EmbeddedEngine.processes(layout().engine()))
+                .flatMap(Supplier::get);
     }
 
     public ClusterState state() {

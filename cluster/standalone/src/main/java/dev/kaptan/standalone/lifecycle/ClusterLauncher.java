@@ -2,6 +2,10 @@ package dev.kaptan.standalone.lifecycle;
 
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.linux.ProcessDefaults;
+import dev.kaptan.linux.Rootless;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.install.AotCache;
 import dev.kaptan.standalone.install.CommandLineBuilder;
@@ -108,8 +112,22 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
             new DiskReserve(cluster.directory()).requireSpaceToStart();
         }
         new ClusterPauser(cluster).resumeIfPaused();
+        if (Rootless.isEntered()) {
+            fetchPrograms();
+        }
         if (role == ClusterProcessRole.CLUSTER && cluster.installation().checkout() != null) {
             new AotCache(cluster.installation()).create(out::println);
+        }
+    }
+
+    /** Without root, the cluster's own network may have no uplink, and has none without pasta. */
+    private void fetchPrograms() throws IOException, InterruptedException {
+        DataDirectoryMarker.claim(cluster.directory());
+        EmbeddedEngine.install(cluster.layout().engine(), this::step);
+        var tools =
+                new NetworkToolsFetcher(NetworkToolsFetcher.directory(cluster.layout().engine()));
+        if (tools.needsFetch()) {
+            tools.fetch(this::step);
         }
     }
 

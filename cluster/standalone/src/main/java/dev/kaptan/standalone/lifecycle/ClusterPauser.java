@@ -22,7 +22,7 @@ public record ClusterPauser(ClusterHandle cluster) {
      *
      * @return false if it was paused already
      * @throws IllegalArgumentException if it is stopped or still starting
-     * @throws IOException if containers keep running, as they do without cgroups
+     * @throws IOException if containers keep running
      */
     public boolean pause() throws IOException, InterruptedException {
         var state = cluster.state();

@@ -45,7 +45,9 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
     }
 
     private boolean matches(ProcessHandle process, Pattern pattern) {
-        var command = pattern.matcher(process.info().commandLine().orElse(""));
+        // The JDK appends a space if it may not read the executable, as from another user
+        // namespace.
+        var command = pattern.matcher(process.info().commandLine().orElse("").strip());
         try {
             return command.find()
                     && Files.isSameFile(Path.of(command.group(1)), layout.directory());

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.linux.Rootless;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -41,7 +43,7 @@ final class LinuxPlatform extends PosixPlatform {
 
     @Override
     public BootService bootService(String name, Path dataDirectory) {
-        return SystemdService.of(name, dataDirectory, isRoot());
+        return SystemdService.of(name, dataDirectory, isRoot() && !Rootless.isEntered());
     }
 
     @Override
@@ -113,13 +115,14 @@ final class LinuxPlatform extends PosixPlatform {
             throws IOException {
         var failure = read(networkTools.resolve("failure")).strip();
         if (ExternalPrograms.isInstalled("nft")
+                || Files.isExecutable(Path.of("/usr/sbin/nft"))
                 || Files.isExecutable(networkTools.resolve("bin/nft"))) {
             diagnosis.ok("nft");
         } else if (failure.isEmpty() && ExternalPrograms.isInstalled("apt-get")) {
             diagnosis.ok("no nft: Kaptan downloads it");
         } else {
             diagnosis.problem(
-                    "nft is missing, so Services do not work: "
+                    "nft is missing, so NetworkPolicies are not enforced: "
                             + (failure.isEmpty() ? "install nftables" : failure));
         }
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.process;
 
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.api.ApiServerLivenessCheck;
 import dev.kaptan.standalone.component.StandaloneCluster;
@@ -20,6 +22,7 @@ import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.standalone.startup.StopSignal;
 import dev.kaptan.standalone.store.StoreComponent;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.SupervisorHeartbeatSender;
 import dev.kaptan.standalone.volumes.PodPauser;
 import dev.kaptan.standalone.volumes.VolumeData;
@@ -76,6 +79,7 @@ public final class ClusterProcess {
         try (var directory = DataDirectory.open(options.dataDirectory());
                 var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
             ListenPortChecker.requireFree(options);
+            publishApi();
             NodeNetworkConfigurer.prepare(options);
             var pki = prepare(directory);
             var layout = new DataDirectoryLayout(directory.path());
@@ -111,6 +115,20 @@ public final class ClusterProcess {
      */
     public KubernetesClient openAdminClient() {
         return Objects.requireNonNull(adminClients, "the cluster has not started").get();
+    }
+
+    private void publishApi() throws IOException {
+        try {
+            if (Rootless.isEntered()) {
+                new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()))
+                        .publishApi(options.port());
+            }
+        } catch (IllegalArgumentException refused) {
+            throw new StartupException(
+                    "the API cannot have port %d, because %s: choose another with --port"
+                            .formatted(options.port(), refused.getMessage()),
+                    refused);
+        }
     }
 
     private void importImages(ContainerEngineStarter engine)

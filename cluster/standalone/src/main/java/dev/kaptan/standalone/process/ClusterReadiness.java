@@ -2,6 +2,7 @@ package dev.kaptan.standalone.process;
 
 import dev.kaptan.agent.node.LimitsCondition;
 import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.agent.node.SingleUserCondition;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.controller.ControllerManager;
@@ -69,6 +70,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
      * @param simulated whether its containers are simulated
      * @param warning why its Services and NetworkPolicies do not work; empty if they do
      * @param unenforcedLimits which limits of Pods it does not enforce; empty if it enforces all
+     * @param missingUsers why its containers can only run as root; empty if they can have any user
      */
     public record NodeReport(
             String name,
@@ -76,7 +78,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             String reason,
             boolean simulated,
             String warning,
-            String unenforcedLimits) {
+            String unenforcedLimits,
+            String missingUsers) {
 
         private static final String SIMULATED = "simulated://";
 
@@ -96,7 +99,16 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                     runtime != null && runtime.startsWith(SIMULATED),
                     Objects.requireNonNullElse(
                             NetworkRulesCondition.message(node.getStatus().getConditions()), ""),
-                    LimitsCondition.message(node.getStatus().getConditions()));
+                    message(node, LimitsCondition.TYPE),
+                    message(node, SingleUserCondition.TYPE));
+        }
+
+        private static String message(Node node, String type) {
+            return node.getStatus().getConditions().stream()
+                    .filter(each -> type.equals(each.getType()))
+                    .findFirst()
+                    .map(NodeCondition::getMessage)
+                    .orElse("");
         }
 
         private String notReady() {
@@ -105,7 +117,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
         /** Returns what does not work on the node. */
         public List<String> warnings() {
-            return Stream.of(warning, unenforcedLimits).filter(each -> !each.isEmpty()).toList();
+            return Stream.of(warning, unenforcedLimits, missingUsers)
+                    .filter(each -> !each.isEmpty())
+                    .toList();
         }
 
         /** Formats the warnings for the startup output; empty if there are none. */
@@ -336,7 +350,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         var silent =
                 expected.stream()
                         .filter(name -> !names().contains(name))
-                        .map(name -> new NodeReport(name, false, NO_STATUS_REASON, false, "", ""));
+                        .map(name ->
+                                new NodeReport(name, false, NO_STATUS_REASON, false, "", "", ""));
         return new ClusterReadiness(Stream.concat(nodes.stream(), silent).toList());
     }
 

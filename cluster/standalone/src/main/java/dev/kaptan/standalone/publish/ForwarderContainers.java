@@ -118,7 +118,7 @@ record ForwarderContainers(
     void start(PortForward forward) {
         var port = new ExposedPort(forward.hostPort(), InternetProtocol.parse(forward.protocol()));
         var containerName = "%s-%s-%d".formatted(name, port.getProtocol(), port.getPort());
-        remove(containerName); // one that was created, but never started
+        engine.removeContainer(containerName); // one that was created, but never started
         var host =
                 HostConfig.newHostConfig()
                         .withAutoRemove(true)
@@ -157,9 +157,5 @@ record ForwarderContainers(
                                 .exec()
                                 .getId());
         engine.call(docker -> docker.startContainerCmd(id).exec());
-    }
-
-    void remove(String container) {
-        engine.removeContainer(container);
     }
 }

@@ -19,16 +19,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Decides which Service gets which port of the host. Pure.
  *
  * @param loadBalancers whether to publish LoadBalancer Services on their own ports. Otherwise
  *     another controller manages them, and only their node ports are published
+ * @param lowestPort a LoadBalancer's ports below this one are published 8000 higher
+ * @param allNodePorts whether to also publish the node ports of those LoadBalancers
  */
-record PortPlanner(boolean loadBalancers) {
+record PortPlanner(boolean loadBalancers, int lowestPort, boolean allNodePorts) {
+    private static final int UNPRIVILEGED_OFFSET = 8000;
 
-    /** Each forward is a container, so their number is limited. */
+    /** Each forward may be a container, so their number is limited. */
     static final int MAX_PER_SERVICE = 20;
 
     static final int MAX_TOTAL = 200;
@@ -74,7 +78,7 @@ record PortPlanner(boolean loadBalancers) {
         return ObjectClaims.of(claim.service())
                 .since(
                         AddressClaims.balancerPort(
-                                claim.forward().protocol(), claim.forward().hostPort()));
+                                claim.forward().protocol(), claim.forward().servicePort()));
     }
 
     private static @Nullable String refusal(Claim claim, Map<String, String> owners) {
@@ -116,19 +120,36 @@ record PortPlanner(boolean loadBalancers) {
     }
 
     List<PortForward> forwardsOf(Service service) {
+        var forwards = new ArrayList<>(balancerPortsOf(service));
+        if (allNodePorts || !isLoadBalancerOf(service)) {
+            forwards.addAll(forwards(service, ServicePort::getNodePort));
+        }
+        return forwards.stream().distinct().toList();
+    }
+
+    List<PortForward> balancerPortsOf(Service service) {
+        return isLoadBalancerOf(service)
+                ? forwards(
+                        service,
+                        port ->
+                                port.getPort()
+                                        + (port.getPort() < lowestPort ? UNPRIVILEGED_OFFSET : 0))
+                : List.of();
+    }
+
+    private static List<PortForward> forwards(
+            Service service, Function<ServicePort, @Nullable Integer> hostPortOf) {
+        var clusterIp =
+                service.getSpec().getClusterIPs().stream()
+                        .filter(IpAddress::isIpv4)
+                        .findFirst()
+                        .orElse(service.getSpec().getClusterIP());
         var forwards = new ArrayList<PortForward>();
-        for (ServicePort port : service.getSpec().getPorts()) {
-            var hostPort = isLoadBalancerOf(service) ? port.getPort() : port.getNodePort();
+        for (var port : service.getSpec().getPorts()) {
+            var hostPort = hostPortOf.apply(port);
             if (hostPort != null) {
                 forwards.add(
-                        new PortForward(
-                                port.getProtocol(),
-                                hostPort,
-                                service.getSpec().getClusterIPs().stream()
-                                        .filter(IpAddress::isIpv4)
-                                        .findFirst()
-                                        .orElse(service.getSpec().getClusterIP()),
-                                port.getPort()));
+                        new PortForward(port.getProtocol(), hostPort, clusterIp, port.getPort()));
             }
         }
         return forwards;

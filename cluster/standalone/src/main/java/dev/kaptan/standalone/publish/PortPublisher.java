@@ -7,11 +7,16 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.ObjectIsolation;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -47,7 +52,7 @@ public final class PortPublisher implements AutoCloseable {
     private static final Duration RESYNC = Duration.ofSeconds(20);
 
     private final KubernetesClient client;
-    private final OuterEngine engine;
+    private final PortForwarders forwarders;
     private final PortPlanner planner;
     private final IpPrefix ownRange;
     private final ObjectIsolation<HasMetadata> isolation;
@@ -56,23 +61,59 @@ public final class PortPublisher implements AutoCloseable {
     private final Informer<Service> services;
     private final ControllerFactory controllers;
     private final Controller<String> controller;
-    private @Nullable ForwarderContainers forwarders;
+
+    /** Returns whether the host reaches this process's network only through published ports. */
+    public static boolean isNeeded() {
+        return Rootless.isEntered() || NodeContainerEnvironment.publishingEngine() != null;
+    }
 
     /**
-     * Starts publishing.
+     * Starts publishing, if {@link #isNeeded}.
      *
      * @param client closed with the publisher
+     */
+    public static PortPublisher start(KubernetesClient client, ClusterOptions options) {
+        boolean loadBalancers =
+                options.features().components().runs(BuiltInComponent.SERVICELB.key());
+        var range = options.services().loadBalancerRange();
+        var engine = NodeContainerEnvironment.publishingEngine();
+        if (engine != null) {
+            return throughEngine(client, engine, loadBalancers, range);
+        }
+        var supervisor = new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()));
+        return new PortPublisher(
+                client,
+                new SupervisorForwarders(supervisor),
+                new PortPlanner(loadBalancers, Rootless.lowestPort(), true),
+                range);
+    }
+
+    /**
+     * Starts publishing the ports of a node container.
+     *
      * @param dockerHost the engine that runs this container
      * @param loadBalancers false if another controller manages LoadBalancer Services
      * @param ownRange where the built-in load balancer, which a restored cluster may have had,
      *     assigns addresses
      */
-    public PortPublisher(
+    public static PortPublisher throughEngine(
             KubernetesClient client, String dockerHost, boolean loadBalancers, IpPrefix ownRange) {
+        return new PortPublisher(
+                client,
+                new EngineForwarders(dockerHost),
+                new PortPlanner(loadBalancers, 0, false),
+                ownRange);
+    }
+
+    private PortPublisher(
+            KubernetesClient client,
+            PortForwarders forwarders,
+            PortPlanner planner,
+            IpPrefix ownRange) {
         this.ownRange = ownRange;
         this.client = client;
-        engine = new OuterEngine(dockerHost);
-        planner = new PortPlanner(loadBalancers);
+        this.forwarders = forwarders;
+        this.planner = planner;
         var meters = new CompositeMeterRegistry();
         events =
                 new EventRecorder(
@@ -117,26 +158,22 @@ public final class PortPublisher implements AutoCloseable {
 
     private void publish(Collection<Service> all, Set<PortForward> published)
             throws IOException, InterruptedException {
-        if (forwarders == null) {
-            forwarders = ForwarderContainers.ofThisContainer(engine);
-        }
-        var containers = forwarders;
-        var running = containers.running();
+        var running = forwarders.running();
         var claims = planner.plan(all, running.keySet());
         var granted =
                 claims.stream()
                         .filter(claim -> claim.refusal() == null)
                         .map(claim -> claim.forward().key())
                         .collect(Collectors.toSet());
-        running.forEach((key, id) -> {
-            if (!granted.contains(key)) {
-                containers.remove(id);
+        for (var each : running.entrySet()) {
+            if (!granted.contains(each.getKey())) {
+                forwarders.remove(each.getValue());
             }
-        });
+        }
         for (var claim : claims) {
             var problem = claim.refusal();
             if (problem == null && !running.containsKey(claim.forward().key())) {
-                problem = start(containers, claim.forward());
+                problem = start(claim);
             }
             if (problem == null) {
                 published.add(claim.forward());
@@ -147,14 +184,23 @@ public final class PortPublisher implements AutoCloseable {
     }
 
     /** Returns why the forwarder did not start, or null. */
-    private static @Nullable String start(ForwarderContainers containers, PortForward forward) {
-        try {
-            containers.start(forward);
-            return null;
-        } catch (ContainerRuntimeException e) {
-            var reason = String.valueOf(e.getMessage());
-            return OuterEngine.isPortInUse(e) ? "another program or container uses it" : reason;
+    private @Nullable String start(PortPlanner.Claim claim)
+            throws IOException, InterruptedException {
+        var forward = claim.forward();
+        var problem = forwarders.start(forward);
+        if (problem == null
+                && forward.hostPort() != forward.servicePort()
+                && planner.balancerPortsOf(claim.service()).contains(forward)) {
+            events.normal(
+                    claim.service(),
+                    "PortPublished",
+                    "Port %d is published on localhost as %d, because only root may listen on ports below %d"
+                            .formatted(
+                                    forward.servicePort(),
+                                    forward.hostPort(),
+                                    planner.lowestPort()));
         }
+        return problem;
     }
 
     private void warn(Service service, PortForward forward, @Nullable String problem) {
@@ -179,7 +225,7 @@ public final class PortPublisher implements AutoCloseable {
                             + " servicelb");
             return true;
         }
-        var desired = ingress(planner.forwardsOf(service), published);
+        var desired = ingress(planner.balancerPortsOf(service), published);
         if (desired.equals(current)) {
             return true;
         }
@@ -226,7 +272,7 @@ public final class PortPublisher implements AutoCloseable {
     @Override
     public void close() {
         try (client;
-                engine;
+                forwarders;
                 events;
                 informers;
                 controllers) {

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,10 +25,9 @@ public final class ApiServerRelay implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServerRelay.class);
     private static final int CONNECT_MS = 3000;
     private static final int BACKLOG = 100;
-    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(100);
 
     private final ServerSocket listening;
-    private final Set<RelayedConnection> links = ConcurrentHashMap.newKeySet();
+    private final Map<RelayedConnection, URI> links = new ConcurrentHashMap<>();
     private final Thread accepting;
     private final Thread probing;
 
@@ -86,26 +86,17 @@ public final class ApiServerRelay implements AutoCloseable {
                 Thread.ofVirtual().name("relay-connect").start(() -> forward(client));
             } catch (IOException e) {
                 LOG.debug("Failed to accept a connection: {}", e.getMessage());
-                backOff();
+                RelayedConnection.backOff();
             }
-        }
-    }
-
-    /** Pauses after a failed accept, to avoid a busy loop when file descriptors run out. */
-    private static void backOff() {
-        try {
-            Thread.sleep(ACCEPT_RETRY_DELAY);
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
         }
     }
 
     private void forward(Socket client) {
         for (var server : servers) {
             try {
-                var relayedConnection = new RelayedConnection(server, client, connect(server));
+                var relayedConnection = new RelayedConnection(client, connect(server));
                 prefer(server);
-                links.add(relayedConnection);
+                links.put(relayedConnection, server);
                 relayedConnection.run(() -> links.remove(relayedConnection));
                 if (listening.isClosed()) {
                     relayedConnection.close(); // added after close() had run
@@ -134,11 +125,7 @@ public final class ApiServerRelay implements AutoCloseable {
         try {
             while (!listening.isClosed()) {
                 Thread.sleep(period);
-                links.stream()
-                        .map(RelayedConnection::server)
-                        .distinct()
-                        .toList()
-                        .forEach(this::probe);
+                Set.copyOf(links.values()).forEach(this::probe);
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -150,9 +137,11 @@ public final class ApiServerRelay implements AutoCloseable {
             connect(server).close();
         } catch (IOException e) {
             LOG.info("{} is no longer reachable, closing its connections", server);
-            links.stream()
-                    .filter(each -> each.server().equals(server))
-                    .forEach(RelayedConnection::close);
+            links.forEach((link, peer) -> {
+                if (peer.equals(server)) {
+                    link.close();
+                }
+            });
         }
     }
 
@@ -164,6 +153,6 @@ public final class ApiServerRelay implements AutoCloseable {
         accepting.interrupt();
         // Wait for the accepting thread: the port stays open until its accept() call returns.
         RelayedConnection.join(accepting);
-        links.forEach(RelayedConnection::close);
+        links.keySet().forEach(RelayedConnection::close);
     }
 }

@@ -1,16 +1,13 @@
 package dev.kaptan.standalone.relay;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /** A client connection and the server connection that it is forwarded to. */
-record RelayedConnection(URI server, Socket client, Socket upstream) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(RelayedConnection.class);
+record RelayedConnection(Socket client, Socket upstream) {
 
     /**
      * Starts forwarding and returns immediately; {@code end} is called once both directions are
@@ -35,10 +32,14 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
-        } catch (IOException e) {
-            LOG.debug("Connection to {} ended: {}", server, e.getMessage());
+        } catch (IOException reset) {
             close();
         }
+    }
+
+    /** Pauses after a failed accept, to avoid a busy loop when file descriptors run out. */
+    static void backOff() {
+        LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
     }
 
     static void join(Thread other) {
@@ -54,11 +55,12 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
         close(upstream);
     }
 
-    static void close(Socket socket) {
+    static void close(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("Failed to close a connection: {}", e.getMessage());
+            // The descriptor is released anyway.
+
         }
     }
 }

@@ -57,7 +57,7 @@ final class Supervisor {
 
     /** Starts the child. */
     interface ChildLauncher {
-        Process start(boolean restart) throws IOException;
+        Process start(boolean restart) throws IOException, InterruptedException;
     }
 
     /** A JVM's exit codes after a normal exit, SIGINT and SIGTERM. */
@@ -147,7 +147,8 @@ final class Supervisor {
         }
     }
 
-    private synchronized @Nullable Process start(boolean restart) throws IOException {
+    private synchronized @Nullable Process start(boolean restart)
+            throws IOException, InterruptedException {
         if (isStopping()) {
             return null;
         }

@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 /** A client through which commands and the cluster's JVM send requests to the supervisor. */
 public record SupervisorClient(DataDirectoryLayout layout) {
 
+    /** The key of the API's published port. */
+    static final String API_KEY = "api";
+
     /** The supervisor's view of its cluster. */
     public record Status(boolean ready, RestartHistory restarts, boolean stopping) {}
 
@@ -58,13 +61,48 @@ public record SupervisorClient(DataDirectoryLayout layout) {
         call(_ -> {}, "ready", ready.message(), Boolean.toString(ready.servicesWork()));
     }
 
+    /**
+     * Publishes a port of a cluster without root on the host's loopback. Idempotent.
+     *
+     * @param key identifies the forward
+     * @throws IllegalArgumentException with the reason, if the host's port cannot be opened
+     */
+    public void publish(String key, String protocol, int hostPort, String address, int port)
+            throws IOException {
+        socket().call(
+                        "publish",
+                        key,
+                        protocol,
+                        Integer.toString(hostPort),
+                        address,
+                        Integer.toString(port));
+    }
+
+    /** Like {@link #publish}, for the API server's port on the cluster's loopback. */
+    public void publishApi(int port) throws IOException {
+        publish(API_KEY, "tcp", port, "127.0.0.1", port);
+    }
+
+    public void unpublish(String key) throws IOException {
+        socket().call("unpublish", key);
+    }
+
+    /** Returns the keys of the ports that {@link #publish} has opened. */
+    public List<String> published() throws IOException {
+        return socket().call("published").stream().filter(key -> !key.equals(API_KEY)).toList();
+    }
+
+    private ControlSocket socket() {
+        return new ControlSocket(layout.supervisorSocket());
+    }
+
     void reportHeartbeat() {
         call(_ -> {}, "heartbeat");
     }
 
     private @Nullable List<String> call(Consumer<String> progress, String... request) {
         try {
-            return new ControlSocket(layout.supervisorSocket()).call(progress, request);
+            return socket().call(progress, request);
         } catch (IOException noSupervisor) {
             return null;
         }

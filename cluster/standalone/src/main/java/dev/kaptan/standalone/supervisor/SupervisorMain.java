@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.linux.ProcessDefaults;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.standalone.control.ControlServer;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterConfig;
@@ -107,7 +108,7 @@ public record SupervisorMain(
                 new Supervisor(
                         layout(),
                         Supervisor.Timing.DEFAULT,
-                        restart -> (restart ? childForRestart() : first).start(),
+                        restart -> inNamespaces(restart ? childForRestart() : first).start(),
                         this::log);
         var exited = new CompletableFuture<Boolean>();
         Runtime.getRuntime()
@@ -116,9 +117,13 @@ public record SupervisorMain(
                             supervisor.stop();
                             exited.join();
                         }));
-        try (var _ =
-                ControlServer.start(
-                        new ControlSocket(layout().supervisorSocket()), supervisor.state())) {
+        try (var network = Rootless.isEntered() ? startNetwork() : null;
+                var _ =
+                        ControlServer.start(
+                                new ControlSocket(layout().supervisorSocket()),
+                                network == null
+                                        ? supervisor.state()
+                                        : network.serving(supervisor.state()))) {
             if (!foreground) {
                 System.out.println(LISTENING);
                 System.out.close();
@@ -128,6 +133,23 @@ public record SupervisorMain(
         } finally {
             exited.complete(true);
         }
+    }
+
+    private RootlessNetwork startNetwork() throws IOException, InterruptedException {
+        var host = new RootlessHost(layout());
+        host.recordIds();
+        return RootlessNetwork.start(host.uplink(), this::log);
+    }
+
+    /** Without root, the child has a network of its own, and a cgroup if the host delegates one. */
+    private ProcessBuilder inNamespaces(ProcessBuilder child)
+            throws IOException, InterruptedException {
+        return Rootless.isEntered()
+                ? child.command(
+                        new RootlessHost(layout())
+                                .cgroup()
+                                .wrap(Rootless.onClusterNetwork(child.command())))
+                : child;
     }
 
     /**

@@ -54,13 +54,13 @@ class ClusterReadinessTest {
     @Test
     void aHeartbeatInTheSameSecondCounts() {
         assertThat(since(node("a", "True", "2026-01-01T00:00:00Z")))
-                .containsExactly(new NodeReport("a", true, "", false, "", ""));
+                .containsExactly(new NodeReport("a", true, "", false, "", "", ""));
     }
 
     @Test
     void aNotReadyNodeWithAReasonHasReported() {
         assertThat(since(node("a", "False", "2026-01-01T00:00:05Z")))
-                .containsExactly(new NodeReport("a", false, "because", false, "", ""));
+                .containsExactly(new NodeReport("a", false, "because", false, "", "", ""));
     }
 
     @Test
@@ -129,6 +129,6 @@ class ClusterReadinessTest {
     void aNodeWithoutAStatusHasNotReported() {
         var created = new NodeBuilder().withNewMetadata().withName("mine").endMetadata().build();
         assertThat(since(created, node("a", "True", "2026-01-01T00:00:05Z")))
-                .containsExactly(new NodeReport("a", true, "", false, "", ""));
+                .containsExactly(new NodeReport("a", true, "", false, "", "", ""));
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 class PortPlannerTest {
 
-    private final PortPlanner planner = new PortPlanner(true);
+    private final PortPlanner planner = new PortPlanner(true, 0, false);
 
     /** A lower number is an older Service. */
     private static Service service(int number, String type, ServicePort... ports) {
@@ -91,7 +91,7 @@ class PortPlannerTest {
 
         assertThat(granted(planner.plan(List.of(withClass), Set.of())))
                 .containsExactly("30001/TCP 10.96.0.1:80");
-        assertThat(granted(new PortPlanner(false).plan(List.of(plain), Set.of())))
+        assertThat(granted(new PortPlanner(false, 0, false).plan(List.of(plain), Set.of())))
                 .containsExactly("30001/TCP 10.96.0.1:80");
     }
 
@@ -147,5 +147,25 @@ class PortPlannerTest {
                         .build();
         assertThat(PortPlanner.hasAddressOfAnother(service, IpPrefix.parseIpv4("10.97.0.0/16")))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void withoutRootPrivilegedPortsMoveAndNodePortsArePublishedToo() {
+        var services =
+                List.of(
+                        service(
+                                1,
+                                "LoadBalancer",
+                                port("TCP", 80, 30001),
+                                port("TCP", 1024, 30002)),
+                        service(2, "LoadBalancer", port("TCP", 8080, 30003)));
+
+        assertThat(granted(new PortPlanner(true, 1024, true).plan(services, Set.of())))
+                .containsExactly(
+                        "8080/TCP 10.96.0.1:80",
+                        "1024/TCP 10.96.0.1:1024",
+                        "30001/TCP 10.96.0.1:80",
+                        "30002/TCP 10.96.0.1:1024",
+                        "30003/TCP 10.96.0.2:8080");
     }
 }

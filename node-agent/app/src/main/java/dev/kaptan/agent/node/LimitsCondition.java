@@ -8,13 +8,12 @@ import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 
 /** The Node condition that exists only while the host cannot enforce some limits of Pods. */
 public final class LimitsCondition {
 
-    static final String TYPE = "LimitsNotEnforced";
+    public static final String TYPE = "LimitsNotEnforced";
 
     private LimitsCondition() {}
 
@@ -34,7 +33,7 @@ public final class LimitsCondition {
     private static @Nullable String describe(Set<RuntimeFeature> features) {
         if (!features.contains(RuntimeFeature.CGROUPS)) {
             return "the host allows no cgroups: CPU, memory, process and device limits are not"
-                    + " enforced, and Pods have no metrics and cannot be paused";
+                    + " enforced, and Pods have no metrics";
         }
         var missing = new ArrayList<String>();
         if (!features.contains(RuntimeFeature.CPU_QUOTA)) {
@@ -46,14 +45,5 @@ public final class LimitsCondition {
                             + " have no metrics");
         }
         return missing.isEmpty() ? null : String.join("; ", missing);
-    }
-
-    /** Returns the condition's message, or an empty string if a Node does not have it. */
-    public static String message(List<NodeCondition> conditions) {
-        return conditions.stream()
-                .filter(each -> TYPE.equals(each.getType()))
-                .findFirst()
-                .map(NodeCondition::getMessage)
-                .orElse("");
     }
 }

@@ -22,6 +22,10 @@ public final class NetworkRulesCondition {
     private static final String SUMMARY =
             "Services do not work and NetworkPolicies are not enforced: ";
 
+    /** The start of a failure in spite of which Services work. */
+    public static final String RELAYED =
+            "NetworkPolicies are not enforced, and Services hide the addresses of their clients: ";
+
     /**
      * The failure text used until the first attempt to install the rules has finished. The
      * condition's status is then Unknown.
@@ -48,6 +52,7 @@ public final class NetworkRulesCondition {
                         .withReason("RulesNotInstalled")
                         .withMessage(
                                 failure.startsWith(HostFirewall.BLOCKED)
+                                                || failure.startsWith(RELAYED)
                                         ? failure
                                         : SUMMARY + failure)
                         .build();

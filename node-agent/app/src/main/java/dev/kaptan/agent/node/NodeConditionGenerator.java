@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Builds the Node conditions that the kubelet owns, with its messages, and preserves all others.
@@ -22,7 +24,8 @@ final class NodeConditionGenerator {
                     "PIDPressure",
                     "Ready",
                     NetworkRulesCondition.TYPE,
-                    LimitsCondition.TYPE);
+                    LimitsCondition.TYPE,
+                    SingleUserCondition.TYPE);
 
     private NodeConditionGenerator() {}
 
@@ -35,12 +38,11 @@ final class NodeConditionGenerator {
         if (observed.rulesFailure() != null) {
             conditions.add(NetworkRulesCondition.of(observed.rulesFailure()));
         }
-        var limits =
-                observed.runtime() == null
-                        ? null
-                        : LimitsCondition.of(observed.runtime().features());
-        if (limits != null) {
-            conditions.add(limits);
+        if (observed.runtime() != null) {
+            var features = observed.runtime().features();
+            Stream.of(LimitsCondition.of(features), SingleUserCondition.of(features))
+                    .filter(Objects::nonNull)
+                    .forEach(conditions::add);
         }
         conditions.add(ready(observed));
         conditions.forEach(condition -> setTimestamps(condition, before, now));

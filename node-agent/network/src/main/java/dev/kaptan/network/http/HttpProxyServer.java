@@ -157,34 +157,43 @@ public final class HttpProxyServer implements AutoCloseable {
 
     /** Starts a server that relays TCP connections, and returns its port. */
     public int openTcp(StreamRouter router) {
-        return listen(
-                NO_HTTP,
-                false,
-                false,
-                (channel, context) ->
-                        StreamConnector.install(
-                                channel, context, router.route("", clientOf(channel))));
+        return listen(NO_HTTP, false, false, relaying(false, router));
     }
 
     /** Starts a server that relays UDP datagrams, and returns its port. */
     public int openUdp(StreamRouter router) {
-        return listen(
-                NO_HTTP,
-                false,
-                true,
-                (socket, context) ->
-                        socket.pipeline().addLast(new DatagramRelay(socket, context, router)));
+        return listen(NO_HTTP, false, true, relaying(true, router));
+    }
+
+    /**
+     * Like {@link #openTcp} or {@link #openUdp}, at a given address. Returns what stops the server.
+     */
+    Runnable openAt(InetSocketAddress address, boolean udp, StreamRouter router)
+            throws IOException {
+        return new ProxyListener(
+                        loops,
+                        contexts(NO_HTTP, false),
+                        udp,
+                        relaying(udp, router),
+                        address,
+                        List.of())
+                ::close;
+    }
+
+    private static BiConsumer<Channel, ProxyContext> relaying(boolean udp, StreamRouter router) {
+        return udp
+                ? (socket, context) ->
+                        socket.pipeline().addLast(new DatagramRelay(socket, context, router))
+                : (channel, context) ->
+                        StreamConnector.install(
+                                channel, context, router.route("", clientOf(channel)));
     }
 
     private static InetAddress clientOf(Channel channel) {
         return ((InetSocketAddress) channel.remoteAddress()).getAddress();
     }
 
-    private int listen(
-            HttpRouter router,
-            boolean secure,
-            boolean udp,
-            BiConsumer<Channel, ProxyContext> setUp) {
+    private Map<EventExecutor, ProxyContext> contexts(HttpRouter router, boolean secure) {
         var contexts = new HashMap<EventExecutor, ProxyContext>();
         pools.forEach((loop, pool) -> {
             var waiting = new WaitingClients(loop, budget);
@@ -193,8 +202,23 @@ public final class HttpProxyServer implements AutoCloseable {
                     new ProxyContext(
                             router, secure, backendSelector, pool, waiting, budget, bodyTimeout));
         });
+        return contexts;
+    }
+
+    private int listen(
+            HttpRouter router,
+            boolean secure,
+            boolean udp,
+            BiConsumer<Channel, ProxyContext> setUp) {
         try {
-            var listener = new ProxyListener(loops, contexts, udp, setUp, bridgeAddresses);
+            var listener =
+                    new ProxyListener(
+                            loops,
+                            contexts(router, secure),
+                            udp,
+                            setUp,
+                            new InetSocketAddress("127.0.0.1", 0),
+                            bridgeAddresses);
             (udp ? openUdp : open).put(listener.port(), listener);
             return listener.port();
         } catch (IOException e) {

@@ -46,6 +46,7 @@ final class ProxyListener {
      * Starts listening.
      *
      * @param setUp adds the handlers to a client's connection, or to a UDP socket
+     * @param first the address to listen on; port 0 for any
      * @param bridgeAddresses further addresses, which the host may not have yet
      */
     ProxyListener(
@@ -53,6 +54,7 @@ final class ProxyListener {
             Map<EventExecutor, ProxyContext> contexts,
             boolean udp,
             BiConsumer<Channel, ProxyContext> setUp,
+            InetSocketAddress first,
             List<String> bridgeAddresses)
             throws IOException {
         this.contexts = contexts;
@@ -68,8 +70,7 @@ final class ProxyListener {
                                 .group(loops)
                                 .channel(NioServerSocketChannel.class)
                                 .childHandler(ProxyChannels.initializer(this::accept));
-        var loopback = bind(new InetSocketAddress("127.0.0.1", 0));
-        this.port = ((InetSocketAddress) loopback.localAddress()).getPort();
+        this.port = ((InetSocketAddress) bind(first).localAddress()).getPort();
         this.bridge =
                 bridgeAddresses.stream()
                         .map(each ->

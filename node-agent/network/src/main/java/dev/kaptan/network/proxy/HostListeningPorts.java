@@ -1,17 +1,19 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
+import dev.kaptan.linux.SocketTable;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 
 /**
  * The addresses and ports that host processes listen on ({@code proc_net(5)}). Services cannot take
@@ -24,11 +26,6 @@ final class HostListeningPorts {
     /** The name of the nftables set for these ports. */
     static final String SET = "listening";
 
-    /** The start of Linux's ephemeral port range ({@code ip_local_port_range}). */
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
-
-    private static final String TCP_LISTENS = "0A";
-    private static final String UDP_UNCONNECTED = "07";
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
     private final IpFamily family;
@@ -39,7 +36,7 @@ final class HostListeningPorts {
 
     /** Creates a reader for the sockets in the calling thread's network namespace. */
     HostListeningPorts(IpFamily family) {
-        this(family, Path.of("/proc/thread-self/net"), () -> InterfaceAddresses.all(family));
+        this(family, SocketTable.ofThisThread().directory(), () -> InterfaceAddresses.all(family));
     }
 
     /** Creates a reader with a custom {@code /proc/net} directory and source of host addresses. */
@@ -91,44 +88,19 @@ final class HostListeningPorts {
     }
 
     private Set<HostPort> sockets() {
-        var found = new HashSet<HostPort>();
         try {
-            for (var version : List.of("", "6")) {
-                // The kernel lists listening TCP sockets first, so stop at the first other one.
-                found.addAll(read("tcp", version, TCP_LISTENS, true));
-                read("udp", version, UDP_UNCONNECTED, false).stream()
-                        .filter(each -> each.number() < FIRST_EPHEMERAL_PORT)
-                        .forEach(found::add);
-            }
+            return new SocketTable(sockets)
+                    .listeners().stream()
+                            .map(each ->
+                                    new HostPort(
+                                            IpAddress.of(each.address()).toString(),
+                                            each.protocol(),
+                                            each.port()))
+                            .collect(Collectors.toSet());
         } catch (IOException | RuntimeException e) {
             LOG.debug("cannot read the host's listening sockets", e);
+            return Set.of();
         }
-        return found;
-    }
-
-    private List<HostPort> read(String protocol, String version, String state, boolean first)
-            throws IOException {
-        var path = sockets.resolve(protocol + version);
-        if (!Files.exists(path)) {
-            return List.of(); // no IPv6
-        }
-        try (var lines = Files.lines(path)) {
-            var all = lines.skip(1).map(line -> line.strip().split("\\s+"));
-            return (first
-                            ? all.takeWhile(words -> words[3].equals(state))
-                            : all.filter(words -> words[3].equals(state)))
-                    .map(words -> parse(protocol, words[1]))
-                    .toList();
-        }
-    }
-
-    /** Parses an entry like {@code 0100007F:1538}. */
-    private static HostPort parse(String protocol, String text) {
-        int colon = text.indexOf(':');
-        return new HostPort(
-                IpAddresses.fromProcHex(text.substring(0, colon)),
-                protocol,
-                Integer.parseInt(text.substring(colon + 1), 16));
     }
 
     /** Returns the claims that exempt these sockets from Service rules. */

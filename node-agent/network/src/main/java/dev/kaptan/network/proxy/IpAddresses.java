@@ -3,15 +3,14 @@ package dev.kaptan.network.proxy;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.SocketTable;
 
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -120,12 +119,7 @@ public final class IpAddresses {
      * native byte order. An IPv4-mapped address becomes an IPv4 address.
      */
     public static String fromProcHex(String hexadecimal) {
-        var bytes = ByteBuffer.allocate(hexadecimal.length() / 2).order(ByteOrder.nativeOrder());
-        for (int at = 0; at < hexadecimal.length(); at += 8) {
-            bytes.putInt(HexFormat.fromHexDigits(hexadecimal, at, at + 8));
-        }
-        var family = bytes.capacity() == 4 ? IpFamily.IPV4 : IpFamily.IPV6;
-        return numbered(family, new BigInteger(1, bytes.array())).unmapped().toString();
+        return IpAddress.of(SocketTable.address(hexadecimal)).toString();
     }
 
     /** Returns the address with a {@link IpAddress#number}. */

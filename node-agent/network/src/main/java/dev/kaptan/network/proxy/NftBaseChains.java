@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.linux.Rootless;
+
 /**
  * Generates the table's base chains in {@code nft -f} syntax. {@code nat} chains see only the first
  * packet of a connection, and the other chains return early for established connections.
@@ -225,6 +227,18 @@ record NftBaseChains(ProxySettings settings) {
             }
             """;
 
+    /**
+     * The chain that keeps a Pod's connections through pasta alive. Older versions send segments
+     * without flags, which NAT skips as invalid, so the node would respond to them with a reset.
+     */
+    private static final String UPLINK =
+            """
+            chain invalid_from_uplink {
+                type filter hook input priority filter - 2
+                iifname "%s" ct state invalid drop
+            }
+            """;
+
     private String dropDnsRefusals() {
         var dns = settings.dns();
         return dns == null
@@ -267,6 +281,7 @@ record NftBaseChains(ProxySettings settings) {
                                 family.select("127.0.0.0/8", loopback));
         return settings.rewritesPackets()
                 ? chains
-                : chains.replaceAll(".* ip [sd]addr set .*\\R", "");
+                : chains.replaceAll(".* ip [sd]addr set .*\\R", "")
+                        + UPLINK.formatted(Rootless.UPLINK);
     }
 }

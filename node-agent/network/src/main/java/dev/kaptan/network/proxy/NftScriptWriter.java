@@ -76,6 +76,36 @@ final class NftScriptWriter {
     }
 
     /**
+     * Returns a script that replaces the table with an empty one, which drops the cluster's new
+     * connections until {@link #endLoading}. Their clients retry, and no policy is bypassed.
+     */
+    String beginLoading() {
+        var chains =
+                """
+                table %s {
+                chain loading { type filter hook prerouting priority mangle; ct state new jump loading_drop; }
+                chain loading_output { type filter hook output priority mangle; ct state new ip daddr @service_network drop; }
+                chain loading_drop {
+                    %s
+                    iifname "lo" return
+                    ip saddr @bridged drop
+                    ip daddr @bridged drop
+                }
+                }
+                """;
+        return replaceAll(NftTransaction.adding(List.of()), List.of())
+                + NftSyntax.translate(
+                        settings.family(),
+                        chains.formatted(table, NftSyntax.ACCEPT_NEIGHBOR_DISCOVERY));
+    }
+
+    String endLoading() {
+        return Stream.of("loading", "loading_output", "loading_drop")
+                .map(chain -> "delete chain %s %s\n".formatted(table, chain))
+                .collect(joining());
+    }
+
+    /**
      * Returns a script that lists the session affinity entries. It fails if the table is missing.
      */
     String listAffinityEntries() {

@@ -64,7 +64,7 @@ final class NftTableSyncer {
             return;
         }
         written = false;
-        host.runNft(table.change(change));
+        apply(change);
         written = true;
         deleteStaleFlows(change);
     }
@@ -81,17 +81,55 @@ final class NftTableSyncer {
         var everything = desiredRules.fullTransaction();
         var clients = affinityEntries();
         try {
-            host.runNft(table.replaceAll(everything, clients));
+            replaceAll(everything, clients);
         } catch (IOException e) {
             if (clients.isEmpty()) {
                 throw e;
             }
             LOG.debug("session affinity entries could not be restored", e);
-            host.runNft(table.replaceAll(everything, List.of()));
+            replaceAll(everything, List.of());
         }
         written = true;
         onRewrite.run();
         deleteStaleFlows(everything);
+    }
+
+    private void replaceAll(NftTransaction everything, List<NftElement> clients)
+            throws IOException, InterruptedException {
+        if (!tryAtOnce(table.replaceAll(everything, clients))) {
+            host.runNft(table.beginLoading());
+            apply(everything);
+            apply(NftTransaction.adding(clients));
+            host.runNft(table.endLoading());
+        }
+    }
+
+    private void apply(NftTransaction change) throws IOException, InterruptedException {
+        if (!change.isEmpty() && !tryAtOnce(table.change(change))) {
+            var halves = change.halves();
+            if (halves.size() == 1) {
+                throw new IOException("a chain is too large for nft in a user namespace");
+            }
+            for (var half : halves) {
+                apply(half);
+            }
+        }
+    }
+
+    /**
+     * Returns false if the script does not fit into a netlink socket's buffer, which nft cannot
+     * enlarge in a user namespace.
+     */
+    private boolean tryAtOnce(String script) throws IOException, InterruptedException {
+        try {
+            host.runNft(script);
+            return true;
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("Message too long")) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,6 +22,51 @@ record NftTransaction(
 
     boolean isEmpty() {
         return needed.isEmpty() && removed.isEmpty() && added.isEmpty() && dropped.isEmpty();
+    }
+
+    /**
+     * Splits this into two transactions to apply in order, or returns only itself if it is one
+     * step. An element that gets a new value stays in one, so that a Pod is never without its
+     * policy.
+     */
+    List<NftTransaction> halves() {
+        var replacements = new LinkedHashMap<NftElement, NftElement>();
+        added.forEach(each -> replacements.put(NftElement.of(each.set(), each.key()), each));
+        var steps = new ArrayList<NftTransaction>();
+        var replacing = new ArrayList<NftTransaction>();
+        needed.forEach(each ->
+                steps.add(new NftTransaction(List.of(each), List.of(), List.of(), List.of())));
+        for (var old : removed) {
+            var next = replacements.remove(NftElement.of(old.set(), old.key()));
+            (next == null ? steps : replacing)
+                    .add(
+                            new NftTransaction(
+                                    List.of(),
+                                    List.of(old),
+                                    Stream.ofNullable(next).toList(),
+                                    List.of()));
+        }
+        steps.addAll(replacing);
+        replacements.values().forEach(each -> steps.add(adding(List.of(each))));
+        dropped.forEach(each ->
+                steps.add(new NftTransaction(List.of(), List.of(), List.of(), List.of(each))));
+        int middle = steps.size() / 2;
+        return middle == 0
+                ? List.of(this)
+                : List.of(
+                        join(steps.subList(0, middle)), join(steps.subList(middle, steps.size())));
+    }
+
+    static NftTransaction adding(List<NftElement> elements) {
+        return new NftTransaction(List.of(), List.of(), elements, List.of());
+    }
+
+    private static NftTransaction join(List<NftTransaction> steps) {
+        return new NftTransaction(
+                steps.stream().flatMap(each -> each.needed.stream()).toList(),
+                steps.stream().flatMap(each -> each.removed.stream()).toList(),
+                steps.stream().flatMap(each -> each.added.stream()).toList(),
+                steps.stream().flatMap(each -> each.dropped.stream()).toList());
     }
 
     /**

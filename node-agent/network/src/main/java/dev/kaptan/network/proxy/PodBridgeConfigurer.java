@@ -3,6 +3,7 @@ package dev.kaptan.network.proxy;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.linux.NodeNamespace;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +24,12 @@ final class PodBridgeConfigurer {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodBridgeConfigurer.class);
 
-    private static final List<String> WITH_MODULE =
-            List.of(
-                    "iptables",
-                    "-w",
-                    "-C",
-                    "FORWARD",
-                    "-m",
-                    "physdev",
-                    "--physdev-is-bridged",
-                    "-j",
-                    "ACCEPT");
+    /** The kernel loads br_netfilter for this match, also for a user who may not. */
+    private static final String RULE_WITH_MODULE =
+            "iptables -w %s FORWARD -m physdev --physdev-is-bridged";
+
+    private static final String NO_MODULE =
+            "traffic between Pods bypasses the rules: sudo modprobe br_netfilter";
 
     /**
      * The values that {@code proxy_delay} may show after it is set to 1, because the kernel rounds
@@ -139,7 +135,9 @@ final class PodBridgeConfigurer {
             return;
         }
         if (!host.run(List.of("modprobe", "br_netfilter"))) {
-            host.run(WITH_MODULE);
+            for (var action : List.of("-A", "-D")) {
+                host.run(List.of(RULE_WITH_MODULE.formatted(action).split(" ")));
+            }
         }
         if (!Files.isDirectory(directory)) {
             failedSettings.add(directory);
@@ -148,6 +146,17 @@ final class PodBridgeConfigurer {
                             + " NetworkPolicies are not enforced between them: the kernel module"
                             + " br_netfilter cannot be loaded");
         }
+    }
+
+    /** Returns what the user must do if br_netfilter could not be loaded, or null. */
+    @Nullable String problem() {
+        var directory = settings.resolve("bridge");
+        // Before Linux 5.3, only the host's network namespace has the directory.
+        return failedSettings.contains(directory)
+                        && !Files.isDirectory(directory)
+                        && !Files.isDirectory(Path.of("/sys/module/br_netfilter"))
+                ? NO_MODULE
+                : null;
     }
 
     private static List<Path> ports(Path directory) throws IOException {

@@ -39,6 +39,7 @@ final class ServiceCidrRouteInstaller {
     /** Adds the routes, leaving existing ones unchanged. */
     void add() throws InterruptedException {
         for (var network : networks) {
+            setLocal("delete", network);
             if (!run("add", network, "mtu", MTU)
                     && !isRouted(IpAddresses.first(network))
                     // Without the bridge, an IPv6 route is added later.
@@ -50,6 +51,21 @@ final class ServiceCidrRouteInstaller {
         }
     }
 
+    /** Makes every address of the IPv4 ranges local, for {@link RelayedServices}, if it can. */
+    boolean makeLocal() throws InterruptedException {
+        for (var network : networks) {
+            if (!setLocal("replace", network)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean setLocal(String action, String network) throws InterruptedException {
+        return IpFamily.of(network) == IpFamily.IPV4
+                && host.run(List.of("ip", "route", action, "local", network, "dev", "lo"));
+    }
+
     private boolean isRouted(String address) throws InterruptedException {
         return host.run(List.of("ip", "route", "get", address));
     }
@@ -57,6 +73,7 @@ final class ServiceCidrRouteInstaller {
     void remove() throws InterruptedException {
         for (var network : networks) {
             run("delete", network);
+            setLocal("delete", network);
         }
     }
 

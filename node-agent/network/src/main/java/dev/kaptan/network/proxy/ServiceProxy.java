@@ -9,7 +9,6 @@ import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.helpers.net.IpFamily;
-import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -68,9 +66,8 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     private final ProxySettings settings;
     private final NftTableSyncer rules;
     private final PodBridgeConfigurer bridge;
-    private final HostFirewall firewall;
-    private final ServiceCidrRouteInstaller routes;
-    private final List<PodRouteGuard> routeGuards;
+    private final RelayedServices relayed;
+    private final HostRouting routing;
     private final ServicePortReader ports;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
@@ -90,20 +87,14 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     private final Timer writes;
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private final AtomicBoolean tableLost = new AtomicBoolean();
-    private final AtomicBoolean routesChanged = new AtomicBoolean();
-    private volatile String routeSources = "";
+
     private volatile boolean rulesWritten;
     private volatile boolean allServices = true;
-    private boolean firewallRuleInstalled;
 
     /** When the first write stops waiting for HTTP proxies, from {@link System#nanoTime()}. */
     private @Nullable Long hostProxyDeadline;
 
-    /** When the host's firewall was last checked, from {@link System#nanoTime()}. */
-    private long lastFirewallCheck;
-
     private volatile String lastFailure = "";
-    private volatile @Nullable String firewallProblem;
 
     private ServiceProxy(
             PrivilegedHostAccess host,
@@ -119,12 +110,10 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         this.rules = new NftTableSyncer(new NftScriptWriter(settings), host, flows);
         this.health = new ServiceHealthServer(settings.listenAddresses());
         this.bridge = new PodBridgeConfigurer(new InterfaceAddresses(), host);
-        this.firewall = new HostFirewall(host, settings.table(), settings.podNetwork());
+        this.relayed = new RelayedServices(host, settings);
+        this.routing = new HostRouting(host, settings);
         this.extraRules = extraRules;
-        this.routes =
-                new ServiceCidrRouteInstaller(host, settings.podNetwork(), settings.networks());
-        this.routeGuards =
-                settings.bridgedNetworks().map(each -> new PodRouteGuard(host, each)).toList();
+
         this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
@@ -213,6 +202,18 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         controller.queue().add(SyncKey.RULES);
     }
 
+    /**
+     * Serves Services through a relay while no rules can be written. Call it before {@link #start}.
+     */
+    public void fallBackTo(ServiceRelay relay) {
+        relayed.enable(relay);
+    }
+
+    /** Returns whether Services work through the relay, which enforces no NetworkPolicy. */
+    public boolean isRelaying() {
+        return relayed.isServing();
+    }
+
     /** Sets the address at which other hosts reach the proxies. Call it before {@link #start}. */
     public void advertise(String address) {
         ports.hostPorts().advertise(address);
@@ -253,7 +254,8 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         long round = syncs.begin();
         long begun = System.nanoTime();
         var outdated = drain();
-        var listening = listeningPorts.read();
+        var listening = new HashSet<>(listeningPorts.read());
+        listening.removeAll(relayed.sockets());
         var allocation = ports.allocateHostPorts(services.store()::get, listening);
         outdated.addAll(allocation.changed());
         for (var service : outdated) {
@@ -273,26 +275,16 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         rules.replace("/bridges", bridge.claims(settings));
         if (tableLost.getAndSet(false)) {
             rules.invalidate();
-            firewallRuleInstalled = false;
+            routing.invalidate();
         }
         try {
             rules.write();
             rulesWritten = true;
-            if (routesChanged.getAndSet(false) || !firewallRuleInstalled) {
-                routes.add();
-                routeSources = routeSources();
-                for (var guard : routeGuards) {
-                    guard.ensure();
-                }
-            }
-            if (!firewallRuleInstalled
-                    || System.nanoTime() - lastFirewallCheck >= RESYNC_PERIOD.toNanos()) {
-                firewallProblem = firewall.open(); // a firewall rewrites its rules when it reloads
-                lastFirewallCheck = System.nanoTime();
-                firewallRuleInstalled = true;
-            }
+            relayed.disable(); // for good, because the rules stay in force if a later write fails
+            routing.ensure();
             lastFailure = "";
         } catch (IOException e) {
+            relayed.sync(this::allPorts);
             logFailureOnce(String.valueOf(e.getMessage()));
             rulesWritten = false;
             return ReconcileResult.retry();
@@ -304,6 +296,20 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             }
         }
         return ReconcileResult.requeueAfter(complete ? RESYNC_PERIOD : LATE_SYNC_POLL_INTERVAL);
+    }
+
+    private List<ServicePortInfo> allPorts() {
+        var all = new ArrayList<ServicePortInfo>();
+        for (var service : services.store().list()) {
+            var key = ObjectKey.of(service);
+            isolation.call(
+                    key,
+                    () ->
+                            all.addAll(
+                                    ports.of(
+                                            service, EndpointSliceIndex.of(slices, key), _ -> {})));
+        }
+        return all;
     }
 
     /**
@@ -348,28 +354,14 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
      * @param podCidrs {@code spec.podCIDRs} of this host's Node, empty until they are assigned
      */
     public void checkHost(List<String> podCidrs) {
-        var local =
-                Stream.concat(podCidrs.stream(), Stream.ofNullable(settings.nodeNetwork()))
-                        .map(IpPrefix::parseOrNull)
-                        .filter(Objects::nonNull)
-                        .toList();
-        routeGuards.forEach(guard -> guard.setLocalRanges(local));
-        if (rulesWritten
-                && (!routeSources().equals(routeSources)
-                        || routeGuards.stream().anyMatch(PodRouteGuard::isOutdated))) {
-            routesChanged.set(true);
+        routing.setLocalRanges(podCidrs);
+        if (rulesWritten && routing.detectChange()) {
             controller.queue().add(SyncKey.RULES);
         }
         if ((!onHost.isEmpty() || ports.hostPorts().hasPodPorts())
                 && (ports.hostPorts().releaseRedirected() || listeningPorts.hasChanged())) {
             controller.queue().add(SyncKey.RULES);
         }
-    }
-
-    private String routeSources() {
-        return settings.bridgedNetworks().map(PodRouteGuard::sourceFor).toList()
-                + " "
-                + (PodRouteGuard.sourceFor(settings.serviceNetwork()) != null);
     }
 
     /** Returns whether the last attempt to write the rules succeeded. Does not wait. */
@@ -401,7 +393,12 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
 
     /** Returns what the user must do about a firewall that cannot be opened, or null. */
     public @Nullable String firewallProblem() {
-        return firewallProblem;
+        return routing.firewallProblem();
+    }
+
+    /** Returns why traffic between Pods bypasses the rules, or null. */
+    public @Nullable String bridgeProblem() {
+        return bridge.problem();
     }
 
     /**
@@ -479,9 +476,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     /** Logs a recurring failure only once. */
     private void logFailureOnce(String reason) {
         if (!reason.equals(lastFailure)) {
-            LOG.warn(
-                    "Services do not work and NetworkPolicies are not enforced on this host: {}",
-                    reason);
+            LOG.warn("The rules for Services and NetworkPolicies cannot be written: {}", reason);
             lastFailure = reason;
         }
     }
@@ -489,6 +484,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
     @Override
     public void close() {
         controller.close();
+        relayed.disable();
         health.close();
     }
 }

@@ -21,7 +21,6 @@ import java.util.List;
 record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTree {
     private static final String PODMAN_MONITORS = "conmon";
 
-    private static final List<String> CONTROLLERS = List.of("cpu", "memory", "pids");
     private static final String SUBTREE_CONTROL = "cgroup.subtree_control";
 
     /** Its arguments are the user ID and the directories. */
@@ -73,7 +72,7 @@ record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTre
         if (mounts.isUnified()) {
             var ancestor = mounts.mountPoint();
             for (var part : name.parts()) {
-                enableControllers(ancestor, CONTROLLERS);
+                enableControllers(ancestor, HostCapabilities.CONTROLLERS);
                 ancestor = ancestor.resolve(part);
             }
         }

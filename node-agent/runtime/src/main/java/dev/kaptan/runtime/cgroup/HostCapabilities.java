@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cgroup;
 
+import dev.kaptan.linux.Rootless;
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.service.DurableFiles;
 
@@ -20,8 +22,25 @@ import java.util.TreeSet;
  * beside its socket for the nodes (ADR 118).
  *
  * @param controllers the cgroup controllers that containers get; none if they get no cgroup at all
+ * @param users whose privileges the engine has
  */
-public record HostCapabilities(Set<String> controllers) {
+public record HostCapabilities(Set<String> controllers, Users users) {
+    /** The users that containers can have. */
+    public enum Users {
+        /** Those of a host, or of the container that Kaptan runs in. */
+        OF_ROOT,
+        /** The subordinate IDs of an ordinary user. */
+        SUBORDINATE,
+        /** Only root, which is an ordinary user of the host. */
+        SINGLE;
+
+        static Users ofThisProcess() {
+            if (!Rootless.isEntered()) {
+                return OF_ROOT;
+            }
+            return UserNamespace.hasSingleId() ? SINGLE : SUBORDINATE;
+        }
+    }
 
     public static final String CPU = "cpu";
     public static final String MEMORY = "memory";
@@ -30,13 +49,12 @@ public record HostCapabilities(Set<String> controllers) {
      * Memory comes first: enabling only the others would turn a populated cgroup into a threaded
      * one.
      */
-    private static final List<String> CONTROLLERS = List.of(MEMORY, CPU, "pids");
+    static final List<String> CONTROLLERS = List.of(MEMORY, CPU, "pids");
 
-    public static final HostCapabilities ALL = new HostCapabilities(Set.copyOf(CONTROLLERS));
-
-    private static final HostCapabilities WITHOUT_CGROUPS = new HostCapabilities(Set.of());
+    public static final HostCapabilities ALL =
+            new HostCapabilities(Set.copyOf(CONTROLLERS), Users.OF_ROOT);
     private static final Logger LOG = LoggerFactory.getLogger(HostCapabilities.class);
-    private static final String FILE = "cgroup-controllers";
+    private static final String FILE = "host-capabilities";
 
     public HostCapabilities {
         controllers = Set.copyOf(controllers);
@@ -49,26 +67,33 @@ public record HostCapabilities(Set<String> controllers) {
      *     outside a user namespace
      */
     public static HostCapabilities probe(Path mountPoint, String cgroup, boolean needsDevices) {
+        return new HostCapabilities(
+                Set.copyOf(probeControllers(mountPoint, cgroup, needsDevices)),
+                Users.ofThisProcess());
+    }
+
+    private static List<String> probeControllers(
+            Path mountPoint, String cgroup, boolean needsDevices) {
         try {
             return new CgroupMounts(mountPoint).isUnified()
                     ? probeVersion2(mountPoint, cgroup)
                     : probeVersion1(mountPoint, cgroup, needsDevices);
         } catch (IOException e) {
             LOG.info("Containers get no cgroups: {}", e.toString());
-            return WITHOUT_CGROUPS;
+            return List.of();
         }
     }
 
-    private static HostCapabilities probeVersion2(Path root, String cgroup) throws IOException {
+    private static List<String> probeVersion2(Path root, String cgroup) throws IOException {
         Files.createDirectories(root.resolve(cgroup));
         var available = CgroupfsTree.names(root.resolve("cgroup.controllers"));
         var usable = CONTROLLERS.stream().filter(available::contains).toList();
         CgroupfsTree.enableControllers(root, usable);
-        return new HostCapabilities(Set.copyOf(usable));
+        return usable;
     }
 
     /** runc skips a hierarchy that is not mounted, but fails on one that is read-only. */
-    private static HostCapabilities probeVersion1(Path root, String cgroup, boolean needsDevices)
+    private static List<String> probeVersion1(Path root, String cgroup, boolean needsDevices)
             throws IOException {
         var mounted = CONTROLLERS.stream().filter(name -> isMounted(root.resolve(name))).toList();
         if (needsDevices && !isMounted(root.resolve("devices"))) {
@@ -77,7 +102,7 @@ public record HostCapabilities(Set<String> controllers) {
         for (var name : mounted) {
             Files.createDirectories(root.resolve(name).resolve(cgroup));
         }
-        return new HostCapabilities(Set.copyOf(mounted));
+        return mounted;
     }
 
     private static boolean isMounted(Path hierarchy) {
@@ -90,7 +115,8 @@ public record HostCapabilities(Set<String> controllers) {
             Files.deleteIfExists(socket.resolveSibling(FILE));
         } else {
             DurableFiles.write(
-                    socket.resolveSibling(FILE), String.join("\n", new TreeSet<>(controllers)));
+                    socket.resolveSibling(FILE),
+                    users + "\n" + String.join("\n", new TreeSet<>(controllers)));
         }
     }
 
@@ -98,9 +124,12 @@ public record HostCapabilities(Set<String> controllers) {
     public static HostCapabilities recordedFor(Path socket) {
         var file = socket.resolveSibling(FILE);
         try {
-            return Files.exists(file)
-                    ? new HostCapabilities(Set.copyOf(Files.readAllLines(file)))
-                    : ALL;
+            if (!Files.exists(file)) {
+                return ALL;
+            }
+            var lines = Files.readAllLines(file);
+            return new HostCapabilities(
+                    Set.copyOf(lines.subList(1, lines.size())), Users.valueOf(lines.getFirst()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -125,6 +154,9 @@ public record HostCapabilities(Set<String> controllers) {
         }
         if (!hasCgroups()) {
             missing.addAll(List.of(RuntimeFeature.CGROUPS, RuntimeFeature.HUGE_PAGE_LIMIT));
+        }
+        if (users == Users.SINGLE) {
+            missing.add(RuntimeFeature.USER_IDS);
         }
         return missing;
     }

@@ -137,6 +137,8 @@ final class CriContainerClient {
     }
 
     String create(String sandboxId, ContainerSpec spec) {
+        var allowed = host.get();
+        RootlessCheck.check(spec.security(), allowed);
         PodSandboxConfig sandbox = CriSandboxConfigFactory.configOf(sandboxes.status(sandboxId));
         RecursiveReadOnlyCheck.check(
                 spec, new RuntimeLabels(sandbox.getLabelsMap()), handlers::list);
@@ -149,7 +151,7 @@ final class CriContainerClient {
                                     .setSandboxConfig(sandbox)
                                     .setConfig(
                                             configFactory.config(
-                                                    sandboxId, sandbox, spec, profile, host.get()))
+                                                    sandboxId, sandbox, spec, profile, allowed))
                                     .build();
                     return create(request);
                 });

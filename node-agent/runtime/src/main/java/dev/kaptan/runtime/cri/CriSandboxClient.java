@@ -124,6 +124,7 @@ final class CriSandboxClient {
     }
 
     String run(SandboxSpec spec) {
+        RootlessCheck.check(spec, settings.host());
         UserNamespaceCheck.check(spec, handlers::list);
         if (spec.hostNetwork()) {
             return start(spec);

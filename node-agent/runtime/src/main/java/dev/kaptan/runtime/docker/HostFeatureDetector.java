@@ -78,7 +78,14 @@ final class HostFeatureDetector implements AutoCloseable {
         return switch (feature) {
             case NEGATIVE_OOM_SCORE -> !negativeOomScore.isRejected();
             case PRIVILEGED -> !privileged.isRejected();
-            case SECCOMP, CGROUPS, MEMORY_LIMIT, CPU_QUOTA, CDI, SUPPLEMENTAL_GROUPS_POLICY -> true;
+            case SECCOMP,
+                    CGROUPS,
+                    USER_IDS,
+                    MEMORY_LIMIT,
+                    CPU_QUOTA,
+                    CDI,
+                    SUPPLEMENTAL_GROUPS_POLICY ->
+                    true;
             case HUGE_PAGE_LIMIT -> false; // the Engine API has no field for it
         };
     }

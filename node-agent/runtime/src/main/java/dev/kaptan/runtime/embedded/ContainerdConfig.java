@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 
 import java.util.List;
@@ -59,7 +60,7 @@ record ContainerdConfig(
         [plugins."io.containerd.grpc.v1.cri"]
         sandbox_image = "%s"
         restrict_oom_score_adj = %s
-        disable_hugetlb_controller = false
+        disable_hugetlb_controller = false%s
         stream_server_address = "127.0.0.1"
         stream_server_port = "0"
 
@@ -80,6 +81,9 @@ record ContainerdConfig(
                         quoted(files.directory().resolve("opt")),
                         BuiltInImage.PAUSE.reference(),
                         restrictOomScores,
+                        Rootless.isEntered()
+                                ? "\ndisable_apparmor = true"
+                                : "", // only root may load a profile
                         quoted(files.cniLaunchers()),
                         quoted(files.network(nodes.getFirst())),
                         snapshotter.plugin,

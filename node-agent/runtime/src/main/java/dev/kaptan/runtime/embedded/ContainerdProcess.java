@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.linux.ProcessDefaults;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.CpuQuota;
 
 import java.io.IOException;
@@ -104,10 +105,12 @@ final class ContainerdProcess {
         Files.deleteIfExists(files.socket());
         var builder =
                 new ProcessBuilder(
-                                "setsid",
-                                engineBinaries.containerd().toString(),
-                                "--config",
-                                files.config().toString())
+                                Rootless.onClusterNetwork(
+                                        List.of(
+                                                "setsid",
+                                                engineBinaries.containerd().toString(),
+                                                "--config",
+                                                files.config().toString())))
                         .directory(files.directory().toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()))

@@ -3,6 +3,7 @@ package dev.kaptan.runtime.embedded;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.address.PodCidrs;
@@ -27,12 +28,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A containerd instance that Kaptan runs from a single directory. It serves the <a
  * href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> to the nodes of this host,
- * with one runtime handler per node. It requires Linux and root. It keeps running when this process
- * exits, and a later {@link #start} reuses it.
+ * with one runtime handler per node. It requires Linux, and root or the namespaces of {@link
+ * dev.kaptan.linux.Rootless}. It keeps running when this process exits, and a later {@link #start}
+ * reuses it.
  *
  * <p>Only one process at a time may manage the directory.
  */
@@ -158,6 +161,29 @@ public final class EmbeddedEngine {
     }
 
     /**
+     * Downloads the programs that {@link #start} would.
+     *
+     * @throws ContainerRuntimeException with a one-line, actionable message
+     */
+    public static void install(Path directory, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        var files = new EngineDirectoryLayout(directory);
+        try (var lock = DirectoryLock.acquire(files.directory())) {
+            new EngineInstaller(directory.resolve(EngineDirectoryLayout.PROGRAMS), progress)
+                    .programs();
+        }
+    }
+
+    /** Returns containerd and the parents of its containers. */
+    public static Stream<ProcessHandle> processes(Path directory) {
+        if (!isSetUp(directory)) {
+            return Stream.of();
+        }
+        var containerd = new ContainerdProcess(new EngineDirectoryLayout(directory));
+        return Stream.concat(containerd.find().stream(), containerd.shims().stream());
+    }
+
+    /**
      * Starts the engine and returns once it is serving. Downloads any missing programs first. An
      * engine that is already running with these settings is reused.
      *
@@ -168,7 +194,8 @@ public final class EmbeddedEngine {
     public void start(Consumer<String> progress) throws InterruptedException {
         try (var lock = DirectoryLock.acquire(files.directory())) {
             PrivateDirectories.restrict(files.directory());
-            var engineBinaries = adaptToHost(new EngineInstaller(settings, progress).programs());
+            var engineBinaries =
+                    adaptToHost(new EngineInstaller(settings.programs(), progress).programs());
             prepare(engineBinaries);
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
             var config =
@@ -190,7 +217,9 @@ public final class EmbeddedEngine {
                     || !process.isListening()
                     || !config.equals(writtenConfig())) {
                 process.stop();
+                new ContainerProbe(files).run(engineBinaries.runc());
                 DurableFiles.write(files.config(), config); // it may contain registry passwords
+
                 process.start(engineBinaries, System.getenv());
             }
             process.find().ifPresent(containerd -> OomScores.protect(containerd.pid()));
@@ -201,36 +230,11 @@ public final class EmbeddedEngine {
     }
 
     private EngineBinaries adaptToHost(EngineBinaries binaries) throws IOException {
-        var ids = Path.of("/proc/self/uid_map"); // absent if the kernel has no user namespaces
-        boolean inUserNamespace =
-                Files.exists(ids) && !Files.readAllLines(ids).getFirst().endsWith(" 4294967295");
-        var host = HostCapabilities.probe(CgroupTree.MOUNT_POINT, files.cgroup(), !inUserNamespace);
+        var host =
+                HostCapabilities.probe(
+                        CgroupTree.MOUNT_POINT, files.cgroup(), UserNamespace.isInitial());
         host.recordFor(files.socket());
-        if (host.hasCgroups()) {
-            return binaries;
-        }
-        requireNamespaces();
-        return new NodeWrappers(files).withoutCgroups(binaries);
-    }
-
-    /**
-     * A container with default options has neither cgroups nor these, and containerd would start.
-     */
-    private static void requireNamespaces() {
-        if (ProcessResult.of(
-                                "unshare",
-                                "--mount",
-                                "--net",
-                                "--pid",
-                                "--fork",
-                                "--mount-proc",
-                                "true")
-                        .exitCode()
-                != 0) {
-            throw EngineSetupErrors.unavailable(
-                    "this host does not allow the namespaces of a container: if Kaptan runs in a"
-                        + " container, start that with --privileged; or use --engine simulated");
-        }
+        return new NodeWrappers(files).adapt(binaries, host);
     }
 
     /** Tries it, because CAP_SYS_RESOURCE does not suffice in a user namespace. */

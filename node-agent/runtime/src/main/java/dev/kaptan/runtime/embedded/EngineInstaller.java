@@ -24,16 +24,16 @@ final class EngineInstaller {
         void unpack(Path downloads, Path scratch) throws IOException;
     }
 
-    private final EngineSettings settings;
+    private final Path programs;
     private final Consumer<String> progress;
 
-    EngineInstaller(EngineSettings settings, Consumer<String> progress) {
-        this.settings = settings;
+    EngineInstaller(Path programs, Consumer<String> progress) {
+        this.programs = programs;
         this.progress = progress;
     }
 
     EngineBinaries programs() {
-        return EngineBinaries.below(settings.programs())
+        return EngineBinaries.below(programs)
                 .or(EngineBinaries::installed)
                 .orElseGet(this::install);
     }
@@ -45,7 +45,7 @@ final class EngineInstaller {
                             GoArchitectures.architecture(System.getProperty("os.arch"))));
         }
         return install((fetched, scratch) ->
-                new AptPackageFetcher(fetched, progress).unpackInto(scratch, settings.programs()));
+                new AptPackageFetcher(fetched, progress).unpackInto(scratch, programs));
     }
 
     /** No project publishes a binary of iptables, so the host must have it. */
@@ -66,9 +66,9 @@ final class EngineInstaller {
 
     EngineBinaries install(ProgramSource source) {
         try {
-            return unpack(source, settings.programs());
+            return unpack(source, programs);
         } catch (IOException e) {
-            throw EngineSetupErrors.of(e, settings.programs());
+            throw EngineSetupErrors.of(e, programs);
         }
     }
 

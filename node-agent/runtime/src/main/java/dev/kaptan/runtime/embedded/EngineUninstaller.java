@@ -6,7 +6,7 @@ import dev.kaptan.runtime.host.HostMounts;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -145,8 +145,8 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     private static void removeIfEmpty(Path dir) throws IOException {
         try {
             Files.deleteIfExists(dir);
-        } catch (DirectoryNotEmptyException e) {
-            // Keep the directory: another engine on this host uses it.
+        } catch (FileSystemException e) {
+            // Keep the directory: another engine on this host uses it, or it is a mount point.
         }
     }
 

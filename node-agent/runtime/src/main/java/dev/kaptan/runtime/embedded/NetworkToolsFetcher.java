@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.DurableFiles;
@@ -13,13 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Fetches the programs that Services and NetworkPolicies need and the host lacks: {@code nft},
- * {@code ip}, {@code bridge} and {@code iptables}. They come from the host's apt mirror and are
- * unpacked, not installed. Works with any container engine, and without root.
+ * {@code ip}, {@code bridge}, {@code iptables} and, without root, {@code pasta}. They come from the
+ * host's apt mirror and are unpacked, not installed. Works with any container engine, and without
+ * root.
  */
 public final class NetworkToolsFetcher {
+
+    private static final String PASTA = "pasta";
 
     /** The Debian package that provides each program. */
     private static final Map<String, String> PACKAGES =
@@ -31,7 +36,9 @@ public final class NetworkToolsFetcher {
                     "bridge",
                     "iproute2",
                     "iptables",
-                    "iptables");
+                    "iptables",
+                    PASTA,
+                    "passt");
 
     private static final String FAILURE = "failure";
 
@@ -69,8 +76,13 @@ public final class NetworkToolsFetcher {
 
     /** Returns whether a program is missing and apt is available to fetch it. */
     public boolean needsFetch() {
-        return PACKAGES.keySet().stream().anyMatch(name -> !hostHas.test(name) && !isFetched(name))
+        return needed().anyMatch(name -> !hostHas.test(name) && !isFetched(name))
                 && AptPackageFetcher.available();
+    }
+
+    private static Stream<String> needed() {
+        return PACKAGES.keySet().stream()
+                .filter(name -> !name.equals(PASTA) || Rootless.isEntered());
     }
 
     private boolean isFetched(String name) {
@@ -109,10 +121,7 @@ public final class NetworkToolsFetcher {
      */
     void install(AptPackageFetcher apt) throws IOException {
         var names =
-                PACKAGES.keySet().stream()
-                        .filter(name -> hasWrapper(name) || !hostHas.test(name))
-                        .sorted()
-                        .toList();
+                needed().filter(name -> hasWrapper(name) || !hostHas.test(name)).sorted().toList();
         var desired =
                 new DebianPackageSet(
                         "network tools (" + String.join(", ", names) + ")",

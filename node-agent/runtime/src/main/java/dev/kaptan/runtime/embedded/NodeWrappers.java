@@ -3,6 +3,7 @@ package dev.kaptan.runtime.embedded;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 
 import dev.kaptan.helpers.text.ShellQuoting;
+import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
@@ -33,20 +34,57 @@ record NodeWrappers(EngineDirectoryLayout files) {
             """;
 
     /**
-     * runc runs without cgroups only if it is rootless and the container names none. containerd has
-     * no option for that, so the two fields get names that runc ignores. A string in the JSON
-     * cannot match, because its quotes are escaped.
+     * Edits a container's configuration where containerd has no option. A string in the JSON cannot
+     * match, because its quotes are escaped.
      */
-    private static final String RUNC_WITHOUT_CGROUPS =
+    private static final String ADAPTED_RUNC =
             """
             #!/bin/sh
-            previous=
+            runc=%s previous=
             for argument; do
-                [ "$previous" != --bundle ] || sed -i 's/"cgroupsPath":"/"unusedCgroupsPath":"/; s/"resources":{/"unusedResources":{/' "$argument/config.json" || exit
-                previous=$argument
+                case $previous in
+                    --root) root=$argument ;;
+                    --bundle) sed -i '%s' "$argument/config.json" || exit ;;
+                esac
+                command=$previous previous=$argument
             done
-            exec %s --rootless=true "$@"
+            %sexec "$runc" "$@"
             """;
+
+    /**
+     * Without the freezer, a container is paused by signals to the processes in its mount
+     * namespace. That repeats until all threads have stopped, because a process may have forked.
+     */
+    private static final String PAUSE_BY_SIGNALS =
+            """
+            signal() {
+                running=
+                for process in /proc/[0-9]*; do
+                    [ "$process/ns/mnt" -ef "/proc/$pid/ns/mnt" ] && kill "-$1" "${process#/proc/}" || continue
+                    running=$running$(grep -sh '^State:.[^TtZX]' "$process"/task/*/status)
+                done
+            }
+            case $command in pause | resume)
+                pid=$("$runc" --root "$root" --rootless=true state "$previous" | sed -n 's/^ *"pid": \\([1-9][0-9]*\\),$/\\1/p')
+                [ -n "$pid" ] || exit 1
+                if [ "$command" = pause ]; then
+                    for _ in $(seq 100); do signal STOP; [ -n "$running" ] || { signal STOP; [ -n "$running" ] || exit 0; }; sleep 0.05; done
+                fi
+                signal CONT
+                [ "$command" = resume ]
+                exit
+            esac
+            set -- --rootless=true "$@"
+            """;
+
+    /** runc runs without cgroups only if it is rootless and the container names none. */
+    private static final String WITHOUT_CGROUPS =
+            "s/\"cgroupsPath\":\"/\"unusedCgroupsPath\":\"/;"
+                    + " s/\"resources\":{/\"unusedResources\":{/;";
+
+    /** The group of terminals does not exist with a single ID. */
+    private static final String WITHOUT_TERMINAL_GROUP =
+            "s/\"mode=0620\",\"gid=5\"/\"mode=0620\"/;";
 
     /**
      * The name of the network identifies the node, whose directory replaces {@code /etc/cni/net.d}
@@ -97,10 +135,23 @@ record NodeWrappers(EngineDirectoryLayout files) {
         linkLaunchers();
     }
 
-    /** Returns the binaries with a runc that gives containers no cgroup. */
-    EngineBinaries withoutCgroups(EngineBinaries binaries) throws IOException {
-        var name = "runc_without_cgroups"; // no node can have this name
-        write(name, RUNC_WITHOUT_CGROUPS.formatted(ShellQuoting.quote(binaries.runc().toString())));
+    /** Returns the binaries with a runc that leaves out what the host does not allow. */
+    EngineBinaries adapt(EngineBinaries binaries, HostCapabilities host) throws IOException {
+        var edits =
+                (host.hasCgroups() ? "" : WITHOUT_CGROUPS)
+                        + (host.users() == HostCapabilities.Users.SINGLE
+                                ? WITHOUT_TERMINAL_GROUP
+                                : "");
+        if (edits.isEmpty()) {
+            return binaries;
+        }
+        var name = "adapted_runc"; // no node can have this name
+        write(
+                name,
+                ADAPTED_RUNC.formatted(
+                        ShellQuoting.quote(binaries.runc().toString()),
+                        edits,
+                        host.hasCgroups() ? "" : PAUSE_BY_SIGNALS));
         return binaries.withRunc(files.wrapper(name));
     }
 

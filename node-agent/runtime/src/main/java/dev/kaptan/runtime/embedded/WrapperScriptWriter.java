@@ -5,7 +5,6 @@ import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -28,6 +27,19 @@ final class WrapperScriptWriter {
     private WrapperScriptWriter() {}
 
     /**
+     * Accepts a link to a sibling, as from pasta to passt. An absolute one would lead to the host.
+     */
+    private static boolean isProgram(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    && (!Files.isSymbolicLink(file)
+                            || Files.readSymbolicLink(file).getParent() == null);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
      * Writes or replaces a wrapper script atomically.
      *
      * @param script the script's path; its file name is the program's name
@@ -43,9 +55,7 @@ final class WrapperScriptWriter {
         var program =
                 Stream.of("usr/sbin/", "usr/bin/", "sbin/", "bin/")
                         .map(folder -> folder + file)
-                        .filter(each ->
-                                Files.isRegularFile(
-                                        unpacked.resolve(each), LinkOption.NOFOLLOW_LINKS))
+                        .filter(each -> isProgram(unpacked.resolve(each)))
                         .findFirst()
                         .orElseThrow(() ->
                                 EngineSetupErrors.unavailable("the fetched packages lack " + file));

@@ -58,8 +58,9 @@ class HostCapabilitiesTest {
         var socket = root.resolve("containerd.sock");
         for (var host :
                 List.of(
-                        new HostCapabilities(Set.of()),
-                        new HostCapabilities(Set.of("cpu", "pids")),
+                        new HostCapabilities(Set.of(), HostCapabilities.Users.SINGLE),
+                        new HostCapabilities(
+                                Set.of("cpu", "pids"), HostCapabilities.Users.SUBORDINATE),
                         HostCapabilities.ALL)) {
             host.recordFor(socket);
             assertThat(HostCapabilities.recordedFor(socket)).isEqualTo(host);

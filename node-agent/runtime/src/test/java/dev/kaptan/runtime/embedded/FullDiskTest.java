@@ -76,7 +76,7 @@ class FullDiskTest {
 
     private EngineBinaries install() {
         var settings = EngineSettings.of(disk, List.of("node-1"));
-        return new EngineInstaller(settings, steps::add)
+        return new EngineInstaller(settings.programs(), steps::add)
                 .install((downloads, scratch) -> {
                     var download = Files.createDirectories(downloads).resolve("package");
                     if (!Files.exists(download)) {

@@ -25,7 +25,7 @@ public final class TestEngine {
 
     /** Loads an image from {@code docker save} output into a running engine. */
     public static void load(EngineSettings settings, byte[] archive) throws InterruptedException {
-        var programs = new EngineInstaller(settings, line -> {}).programs();
+        var programs = new EngineInstaller(settings.programs(), line -> {}).programs();
         var socket = new EngineDirectoryLayout(settings.directory()).socket().toString();
         var command =
                 List.of(
@@ -47,7 +47,9 @@ public final class TestEngine {
         var files = new EngineDirectoryLayout(settings.directory());
         Files.writeString(files.config(), change.apply(Files.readString(files.config())));
         new ContainerdProcess(files)
-                .start(new EngineInstaller(settings, line -> {}).programs(), System.getenv());
+                .start(
+                        new EngineInstaller(settings.programs(), line -> {}).programs(),
+                        System.getenv());
     }
 
     public static boolean canRun() {

@@ -15,11 +15,13 @@ import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.NodeNamespace;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.network.dns.NodeDnsServer;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.gateway.GatewayProxy;
 import dev.kaptan.network.http.NetworkPolicyCheck;
+import dev.kaptan.network.http.StreamServiceRelay;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
@@ -158,6 +160,17 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             if (sources != null) {
                 proxy.onRewrite(sources::restore);
             }
+            var gate =
+                    new NetworkRulesGate(
+                            proxy,
+                            policies,
+                            policies == null ? null : informers.of(NetworkPolicy.class),
+                            agent.toolsDir(),
+                            new WarningEventReporter(events::warning, clock));
+            var relay = new StreamServiceRelay(gate::allowsProxy);
+            if (engine == null && properties.allServices()) {
+                proxy.fallBackTo(relay);
+            }
             proxy.start();
             var routes =
                     view == null || !properties.hasRemoteNodes()
@@ -173,15 +186,10 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             if (routes != null) {
                 routes.start();
             }
-            Stream.of(startProbe(settings, proxy, routes, node), proxy, routes)
+            Stream.of(startProbe(settings, gate, routes, node), proxy, relay, routes)
                     .filter(Objects::nonNull)
                     .forEach(syncers::add);
-            families.add(
-                    new NetworkRulesGate(
-                            proxy,
-                            policies,
-                            policies == null ? null : informers.of(NetworkPolicy.class),
-                            agent.toolsDir()));
+            families.add(gate);
         }
         var registry =
                 HostProxyRegistry.of(families.stream().map(NetworkRulesGate::proxy).toList());
@@ -271,12 +279,16 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     /** Restores the rules and routes whenever another program has removed them. */
     private static NftTableProbe startProbe(
             ProxySettings settings,
-            ServiceProxy proxy,
+            NetworkRulesGate gate,
             @Nullable PodRouteController routes,
             Informer<Node> node)
             throws IOException {
         var probe = NftTableProbe.open(settings.family(), settings.table());
-        probe.alsoRun(() -> proxy.checkHost(podCidrs(node)));
+        var proxy = gate.proxy();
+        probe.alsoRun(() -> {
+            proxy.checkHost(podCidrs(node));
+            gate.reportUnenforcedPolicies();
+        });
         probe.start(
                 proxy::hasWritten,
                 () -> {
@@ -310,11 +322,15 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
 
     private static NodeDnsServer.Settings dnsSettings(
             ServiceProxyProperties properties, AgentProperties agent) {
+        var hostAddress = Rootless.HostFact.ADDRESS.read(); // the bridges are not on such a host
         return new NodeDnsServer.Settings(
                 agent.clusterDomain(),
                 ProxySettings.bridgeAddress(agent.clusterCidr()),
-                ProxySettings.bridgeAddress(
-                        Objects.requireNonNullElse(properties.nodeCidr(), agent.clusterCidr())),
+                hostAddress.isEmpty()
+                        ? ProxySettings.bridgeAddress(
+                                Objects.requireNonNullElse(
+                                        properties.nodeCidr(), agent.clusterCidr()))
+                        : hostAddress,
                 Path.of("/etc/resolv.conf"),
                 agent.dataDir().resolve("dns-port"));
     }
@@ -345,7 +361,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
      * then use the host's DNS servers.
      */
     public List<String> dnsServers() {
-        return families.getFirst().proxy().awaitWorking() ? List.of(dnsAddress) : List.of();
+        var proxy = families.getFirst().proxy();
+        return proxy.awaitWorking() || proxy.isRelaying() ? List.of(dnsAddress) : List.of();
     }
 
     /** Returns why Services and NetworkPolicies do not work on this host, or null if they do. */

@@ -4,6 +4,7 @@ import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
@@ -25,12 +26,14 @@ import java.util.Objects;
  *     NetworkPolicies
  * @param cache the NetworkPolicy informer; null if {@code policies} is null
  * @param tools the directory of the {@link NetworkToolsFetcher}, or null
+ * @param warnings for the policies that are not enforced
  */
 record NetworkRulesGate(
         ServiceProxy proxy,
         @Nullable NetworkPolicyRuleSource policies,
         @Nullable Informer<NetworkPolicy> cache,
-        @Nullable Path tools) {
+        @Nullable Path tools,
+        WarningEventReporter warnings) {
 
     /**
      * Returns why the rules are not all installed, or null if they are. At startup, waits briefly
@@ -38,14 +41,32 @@ record NetworkRulesGate(
      */
     @Nullable String failure() {
         if (proxy.failure() == null && proxy.awaitWorking()) {
-            return proxy.firewallProblem();
+            return proxy.bridgeProblem() == null ? proxy.firewallProblem() : proxy.bridgeProblem();
         }
         var reason = proxy.failure();
         if (reason == null) {
             return NetworkRulesCondition.PENDING;
         }
         var fetch = tools == null ? null : new NetworkToolsFetcher(tools).failure();
-        return fetch == null ? reason : reason + "; " + fetch;
+        return (proxy.isRelaying() ? NetworkRulesCondition.RELAYED : "")
+                + (fetch == null ? reason : reason + "; " + fetch);
+    }
+
+    /** Gives each NetworkPolicy a warning while it is not enforced. Call it from one thread. */
+    void reportUnenforcedPolicies() {
+        var reason = proxy.failure() == null ? proxy.bridgeProblem() : proxy.failure();
+        if (reason != null && cache != null) {
+            cache.store()
+                    .list()
+                    .forEach(policy ->
+                            warnings.addIfPersistent(
+                                    policy,
+                                    "NetworkPolicyNotEnforced",
+                                    "A node cannot enforce this policy, and starts no Pod that it"
+                                            + " selects: "
+                                            + reason));
+        }
+        warnings.endSync();
     }
 
     /**
@@ -104,7 +125,7 @@ record NetworkRulesGate(
             return null;
         }
         policies.onPodStarting(pod, address);
-        if (proxy.awaitSync() || !isolates(pod)) {
+        if ((proxy.awaitSync() && proxy.bridgeProblem() == null) || !isolates(pod)) {
             return null;
         }
         return Objects.requireNonNullElse(failure(), NetworkRulesCondition.PENDING);

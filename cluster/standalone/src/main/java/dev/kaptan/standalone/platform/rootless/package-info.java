@@ -1,0 +1,8 @@
+/**
+ * The Linux namespaces, the uplink and the cgroup of a cluster that runs without root (ADR 119). It
+ * never decides whether a cluster needs them.
+ */
+@NullMarked
+package dev.kaptan.standalone.platform.rootless;
+
+import org.jspecify.annotations.NullMarked;

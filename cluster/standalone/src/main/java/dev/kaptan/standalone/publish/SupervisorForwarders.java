@@ -1,0 +1,40 @@
+package dev.kaptan.standalone.publish;
+
+import dev.kaptan.standalone.supervisor.SupervisorClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Publishes the ports of a cluster without root, through its supervisor. */
+record SupervisorForwarders(SupervisorClient supervisor) implements PortForwarders {
+    @Override
+    public Map<String, String> running() throws IOException {
+        return supervisor.published().stream().collect(Collectors.toMap(key -> key, key -> key));
+    }
+
+    @Override
+    public @Nullable String start(PortForward forward) throws IOException {
+        try {
+            supervisor.publish(
+                    forward.key(),
+                    forward.protocol(),
+                    forward.hostPort(),
+                    forward.clusterIp(),
+                    forward.servicePort());
+            return null;
+        } catch (IllegalArgumentException refused) {
+            return refused.getMessage();
+        }
+    }
+
+    @Override
+    public void remove(String id) throws IOException {
+        supervisor.unpublish(id);
+    }
+
+    @Override
+    public void close() {}
+}
