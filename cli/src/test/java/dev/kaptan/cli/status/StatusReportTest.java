@@ -17,7 +17,7 @@ class StatusReportTest {
                 new StatusReport(
                         "",
                         "ok",
-                        List.of(new NodeReport("a", true, "", false, "no nft", "")),
+                        List.of(new NodeReport("a", true, "", false, "no nft", "", "")),
                         List.of(),
                         List.of(),
                         List.of(),

@@ -1,0 +1,240 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.cli.cluster.TestCluster;
+import dev.kaptan.cli.it.RestrictedHost.Privileges;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Real Pods for an account without Docker, on hosts that deny it more and more (ADR 119). */
+@NeedsEngine
+@Tag("executable")
+@EnabledIf(
+        value = "dev.kaptan.cli.it.RestrictedHost#isSupported",
+        disabledReason = "needs root, uidmap and pasta; tools/install-test-tools installs them")
+class RestrictedHostIT {
+    private static final String QUICK_START =
+            "awk '/^## Run a local cluster/ { section = 1 } section && /^```/ { if (shell) exit;"
+                    + " shell = 1; next } shell' README.md | bash -eu";
+
+    /** The argument is the Pod's user. */
+    private static final String WORKLOAD =
+            """
+            kubectl delete service hello
+            kubectl apply -f - <<'END'
+            ---
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: web, labels: {app: web}}
+            spec:
+              terminationGracePeriodSeconds: 0
+              securityContext: {runAsUser: %d}
+              volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+              containers:
+              - name: web
+                image: %s
+                command: [sh, -c, 'umask 77; mkdir -p /data/own; echo "user $(id -u)" >>/data/own/index.html; exec httpd -f -h /data/own']
+                volumeMounts: [{name: data, mountPath: /data}]
+            END
+            kubectl expose pod web --port 80 --type NodePort
+            kubectl create ingress web --rule '/*=web:80'
+            kubectl wait --for=condition=Ready pod/web --timeout=3m
+            """;
+
+    private static final String FROM_POD =
+            "kubectl exec web -- sh -c 'timeout 3 wget -qO- %s || echo unreachable'";
+
+    private static final String HELLO = "hello2";
+
+    private static final String NODE_PORT =
+            "curl -sS -m 3 127.0.0.1:$(kubectl get service web -o jsonpath='{..nodePort}')";
+    private static final String DENY_ALL =
+            "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},"
+                    + " spec: {podSelector: {matchLabels: {app: hello}}}}' | sed '1i---' | kubectl"
+                    + " apply -f -";
+
+    @TempDir Path scratch;
+
+    @Test
+    void anOrdinaryUserRunsRealPods() {
+        runsPods(Privileges.SUBORDINATE_IDS);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @EnumSource(names = "SUBORDINATE_IDS", mode = EnumSource.Mode.EXCLUDE)
+    void runsPods(Privileges privileges) {
+        try (var host = new RestrictedHost(scratch, privileges)) {
+            var output = host.shell(QUICK_START);
+            assertThat(output).contains("Hello from hello-", "the host allows no cgroups");
+            int user = privileges == Privileges.SINGLE_ID ? 0 : 1234;
+            host.shell(WORKLOAD.formatted(user, RestrictedHost.IMAGE));
+            servesTraffic(host, privileges, "user " + user);
+            switch (privileges) {
+                case SUBORDINATE_IDS, ROOT_WITHOUT_CGROUPS -> enforcesPolicies(host);
+                case SINGLE_ID -> refusesOtherUsers(host, output);
+                case WITHOUT_NFTABLES -> reportsPolicies(host, output);
+            }
+
+            assertThat(host.shell("./kaptan restart")).contains("1 of 1 nodes ready");
+            host.await(NODE_PORT, "user " + user);
+            assertThat(host.shell(NODE_PORT)).as("one line for each start").hasLineCount(1);
+            resetLeavesNothing(host);
+        }
+    }
+
+    private static void servesTraffic(RestrictedHost host, Privileges privileges, String page) {
+        host.await(NODE_PORT, page);
+        host.await(
+                "curl -sS -m 3 127.0.0.1:"
+                        + (privileges == Privileges.ROOT_WITHOUT_CGROUPS ? 80 : 8080),
+                page);
+        host.shell("kubectl expose deployment hello --name hello2 --port 80");
+        host.await(FROM_POD.formatted(HELLO), "Hello from");
+        host.await(FROM_POD.formatted(RestrictedHost.NEIGHBOR), "reached");
+        assertThat(
+                        host.shell(
+                                "kubectl exec web -- sh -ec 'for i in $(seq 50); do timeout 10 wget -qO- %s; done'"
+                                        .formatted(RestrictedHost.NEIGHBOR)))
+                .as("every connection to another host")
+                .hasLineCount(50);
+    }
+
+    private static void enforcesPolicies(RestrictedHost host) {
+        host.shell("./kaptan up --require network-policy");
+        host.shell(DENY_ALL);
+        host.await(FROM_POD.formatted(HELLO), "unreachable");
+    }
+
+    private static void refusesOtherUsers(RestrictedHost host, String outputOfUp) {
+        assertThat(outputOfUp).contains("you have no subordinate IDs");
+        host.shell(
+                "kubectl run other --image=%s --overrides='{\"spec\":{\"securityContext\":{\"runAsNonRoot\":true,\"runAsUser\":5}}}' -- sleep 1d"
+                        .formatted(RestrictedHost.IMAGE));
+        host.await(
+                "kubectl events --for pod/other",
+                "must run as user 5, but this node has only root");
+        assertThat(
+                        host.shell(
+                                "kubectl exec web -- sh -c 'chown 7:7 /data/own && stat -c %u"
+                                        + " /data/own'"))
+                .isEqualTo("0\n");
+    }
+
+    private static void reportsPolicies(RestrictedHost host, String outputOfUp) {
+        assertThat(outputOfUp).contains("NetworkPolicies are not enforced, and Services hide");
+        assertThat(host.tryShell("./kaptan up --require network-policy").exitCode()).isOne();
+        host.shell(DENY_ALL);
+        host.await("kubectl events --for networkpolicy/deny", "NetworkPolicyNotEnforced");
+    }
+
+    private void resetLeavesNothing(RestrictedHost host) {
+        assertThat(host.shell("./kaptan reset")).contains("Removed everything");
+        assertThat(scratch.resolve("ada/.kaptan")).doesNotExist();
+        TestCluster.await("the end of all processes", host::leftovers, String::isEmpty);
+    }
+
+    @Tag("extended")
+    @Test
+    void aClusterWithoutRootSurvivesFaultsAndKeepsItsFiles() {
+        try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
+            assertThat(host.tryShell("./kaptan up --port 5000").errors())
+                    .contains("port 5000 is in use (the API)");
+            host.shell(QUICK_START);
+            host.shell(WORKLOAD.formatted(1234, RestrictedHost.IMAGE));
+            host.await(NODE_PORT, "user 1234");
+            isClosedToOthers(host);
+
+            host.shell("kubectl expose pod web --name taken --port 5000 --type LoadBalancer");
+            host.await("kubectl events --for service/taken", "another program uses it");
+            host.shell("kill -9 $(cat .kaptan/run/pasta.pid)");
+            host.await(FROM_POD.formatted(RestrictedHost.NEIGHBOR), "reached");
+            host.shell(
+                    "kill -9 $(cat .kaptan/run/{supervisor,kaptan}.pid); pkill -9 -f \"^/.*"
+                            + " --config $PWD/.kaptan\"; sleep 1; ./kaptan up");
+            host.await(NODE_PORT, "user 1234");
+            assertThat(host.shell(NODE_PORT)).as("the container is adopted").hasLineCount(1);
+
+            host.shell(
+                    "./kaptan snapshot save good; kubectl exec web -- sh -c 'echo changed"
+                            + " >/data/own/index.html'; ./kaptan snapshot load good");
+            host.await(NODE_PORT, "user 1234");
+            assertThat(
+                            host.shell(
+                                    "./kaptan image load ../busybox.tar; ./kaptan logs; ./kaptan"
+                                            + " status"))
+                    .contains("Loaded", "node-1 Ready", "leader");
+
+            host.shell(
+                    "./kaptan restart --nodes 2; kubectl cordon node-1; kubectl rollout restart"
+                            + " deployment/hello; kubectl rollout status deployment/hello");
+            host.shell(
+                    "kubectl uncordon node-1; kubectl expose deployment hello --name hello2 --port"
+                            + " 80");
+            host.await(FROM_POD.formatted(HELLO), "Hello from");
+
+            host.shell("./kaptan down");
+            TestCluster.await("the end of all processes", host::leftovers, String::isEmpty);
+            host.asRoot().shell("echo ada:4000000:65536 >/etc/subuid");
+            assertThat(host.tryShell("./kaptan up").errors()).contains("restore /etc/subuid");
+            host.asRoot().shell("echo ada:3000000:65536 >/etc/subuid");
+            host.shell(
+                    "./kaptan up; ./kaptan backup saved; ./kaptan reset; ./kaptan restore saved");
+            assertThat(
+                            host.asRoot()
+                                    .shell(
+                                            "find %s/ada/.kaptan/nodes -name own -printf %%U"
+                                                    .formatted(scratch)))
+                    .isEqualTo("3001233");
+            resetLeavesNothing(host);
+        }
+    }
+
+    private static void isClosedToOthers(RestrictedHost host) {
+        var nodePorts = host.shell("kubectl get services -A -o jsonpath='{..nodePort}'").split(" ");
+        var expected =
+                Stream.concat(Stream.of("5000", "6443", "8080", "8443"), Stream.of(nodePorts))
+                        .map("127.0.0.1:"::concat)
+                        .toList();
+        assertThat(host.asRoot().shell("ss -Hltun | awk '{ print $5 }'").lines())
+                .isSubsetOf(expected);
+        assertThat(host.asRoot().shell("ss -Hlx")).as("abstract sockets").doesNotContain("@");
+        assertThat(
+                        host.tryShell(
+                                        "kubectl exec web -- sh -c 'for each in 169.254.78.1"
+                                                + " 192.168.77.1 10.244.0.1; do nc -w 2 $each 5000"
+                                                + " </dev/null && echo open; done'")
+                                .output())
+                .as("the host's loopback, from a Pod")
+                .isEmpty();
+        assertThat(host.asRoot().tryKaptan("status").errors())
+                .contains("runs without root: run this as ada");
+    }
+
+    @Tag("extended")
+    @Test
+    void withoutUserNamespacesTheStartFailsAndSaysWhatHelps() {
+        try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
+            host.asRoot().shell("mount --bind /bin/false $(command -v unshare)");
+
+            var result = host.tryShell("./kaptan up");
+
+            assertThat(result.exitCode()).isOne();
+            assertThat(result.errors())
+                    .hasLineCount(1)
+                    .contains("denies you the namespaces", "--engine simulated");
+            assertThat(host.shell("./kaptan up --engine simulated")).contains("1 of 1 nodes ready");
+        }
+    }
+}
