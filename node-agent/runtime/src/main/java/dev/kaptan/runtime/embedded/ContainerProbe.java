@@ -46,7 +46,7 @@ record ContainerProbe(EngineDirectoryLayout files) {
         if (!result.succeeded()) {
             throw EngineSetupErrors.unavailable(
                     "this host cannot create a container (%s): if Kaptan runs in a container, start that with --privileged; or use --engine simulated"
-                            .formatted(result.reason().replaceAll("^time=.* msg=\"|\"$", "")));
+                            .formatted(result.reason().replaceAll("^time=.* msg=\"|\"$|\\\\", "")));
         }
     }
 }
