@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -93,7 +94,13 @@ record RootlessCommandForwarder(Invocation invocation) {
 
     private boolean needsNamespaces(ClusterHandle cluster) throws IOException {
         var directory = cluster.directory();
-        if (cluster.isJoinedNode() || (Files.exists(directory) && !Files.isExecutable(directory))) {
+        // In the namespaces, a directory that the user may not create could succeed, in memory.
+        var existing =
+                Stream.iterate(directory, Path::getParent)
+                        .filter(Files::exists)
+                        .findFirst()
+                        .orElseThrow();
+        if (cluster.isJoinedNode() || !Files.isWritable(existing)) {
             return false;
         }
         try {

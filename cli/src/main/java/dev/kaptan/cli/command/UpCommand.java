@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.doctor.DoctorChecks;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
@@ -116,6 +117,9 @@ final class UpCommand implements Callable<Integer> {
         var outerEngine = new OuterEngineSelector(cluster).select(engine);
         if (outerEngine != null) {
             return upInContainer(cluster, outerEngine, source);
+        }
+        if (engine == null && !cluster.exists()) {
+            DoctorChecks.unusedDocker(cluster).ifPresent(System.out::println);
         }
         if (source != null) {
             source.create(cluster, options.settings());

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** The checks of {@code kaptan doctor}. */
 public record DoctorChecks(
@@ -80,6 +81,7 @@ public record DoctorChecks(
             diagnosis.ok("the cluster runs in a container, with its embedded engine");
         } else if (Rootless.isEntered()) {
             checkRootless();
+            unusedDocker(cluster).ifPresent(diagnosis::note);
         } else if (dockerHost != null) {
             diagnosis.note("DOCKER_HOST or the Docker context selects the engine at " + dockerHost);
         } else if (EngineSelector.acceptsConnections(DOCKER_SOCKET)) {
@@ -103,6 +105,26 @@ public record DoctorChecks(
                                     cluster.command("up"),
                                     platform.isContainerHost() ? namespaceProblem() : ""));
         }
+    }
+
+    /** Returns advice for a user without root whose cluster does not use the host's Docker. */
+    public static Optional<String> unusedDocker(ClusterHandle cluster) {
+        if (!Rootless.isEntered()
+                || !Files.exists(DOCKER_SOCKET)
+                || EngineSelector.acceptsConnections(DOCKER_SOCKET)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "Docker %s, so Pods do not get its images. To use it: %s, then %s and %s"
+                        .formatted(
+                                Files.isWritable(DOCKER_SOCKET)
+                                        ? "does not respond"
+                                        : "denies you access",
+                                Files.isWritable(DOCKER_SOCKET)
+                                        ? "start it"
+                                        : "sudo usermod -aG docker $USER, log in again",
+                                cluster.command("reset"),
+                                cluster.command("up")));
     }
 
     private static String namespaceProblem() throws InterruptedException {

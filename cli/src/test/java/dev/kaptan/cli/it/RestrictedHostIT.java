@@ -184,6 +184,8 @@ class RestrictedHostIT {
                             + " 80");
             host.await(FROM_POD.formatted(HELLO), "Hello from");
 
+            assertThat(host.tryShell("./kaptan restart --engine simulated").all())
+                    .contains("Keeping the previous options", "2 of 2 nodes ready");
             host.shell("./kaptan down");
             TestCluster.await("the end of all processes", host::leftovers, String::isEmpty);
             host.asRoot().shell("echo ada:4000000:65536 >/etc/subuid");
@@ -220,6 +222,16 @@ class RestrictedHostIT {
                 .isEmpty();
         assertThat(host.asRoot().tryKaptan("status").errors())
                 .contains("runs without root: run this as ada");
+    }
+
+    /** Its training run is a cluster in the same namespaces. */
+    @Tag("extended")
+    @Test
+    void theFirstStartCreatesTheAotCache() {
+        try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
+            assertThat(host.shell("unset KAPTAN_NO_AOT; ./kaptan up; ./kaptan doctor"))
+                    .doesNotContain("without the AOT cache");
+        }
     }
 
     @Tag("extended")

@@ -87,9 +87,6 @@ public record EngineSelector(
      * nothing.
      */
     public static boolean prefersEmbedded(Path dataDirectory, @Nullable String requested) {
-        if (requested != null) {
-            return requested.equals(EMBEDDED);
-        }
         var metadata = ClusterMetadata.read(dataDirectory);
         var asRoot =
                 new EngineSelector(
@@ -99,9 +96,16 @@ public record EngineSelector(
                         Path.of(DockerSettings.DEFAULT_SOCKET),
                         true,
                         EmbeddedEngine::podRange);
-        return !metadata.isSimulated()
-                && metadata.outerEngine() == null
-                && asRoot.defaultsToEmbedded();
+        if (requested == null) {
+            return !metadata.isSimulated()
+                    && metadata.outerEngine() == null
+                    && asRoot.defaultsToEmbedded();
+        }
+        // A request for another engine than that of the Pods fails, and a restart then keeps
+        // theirs.
+        return EmbeddedEngine.isSetUp(asRoot.directory())
+                || (requested.equals(EMBEDDED)
+                        && (asRoot.wasEmbeddedRequested() || !asRoot.hasPods()));
     }
 
     private boolean defaultsToEmbedded() {

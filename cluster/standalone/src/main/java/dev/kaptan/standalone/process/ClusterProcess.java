@@ -11,6 +11,7 @@ import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
+import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -119,7 +120,8 @@ public final class ClusterProcess {
 
     private void publishApi() throws IOException {
         try {
-            if (Rootless.isEntered()) {
+            // The training run of the AOT cache has another engine, and no supervisor.
+            if (Rootless.isEntered() && options.engine() instanceof NodeEngine.Embedded) {
                 new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()))
                         .publishApi(options.port());
             }

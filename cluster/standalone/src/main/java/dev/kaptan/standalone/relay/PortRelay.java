@@ -87,7 +87,7 @@ public final class PortRelay {
                 if (budget.tryAcquire()) {
                     Thread.ofVirtual().name("relay-connect").start(() -> connect(client, target));
                 } else {
-                    reset(client);
+                    RelayedConnection.reset(client.socket());
                 }
             } catch (IOException closedOrOutOfDescriptors) {
                 if (socket.isOpen()) {
@@ -107,20 +107,11 @@ public final class PortRelay {
             server.socket().connect(target, CONNECT_MS);
             new RelayedConnection(client.socket(), server.socket()).run(budget::release);
         } catch (IOException refused) {
-            reset(client);
+            RelayedConnection.reset(client.socket());
             if (server != null) {
                 RelayedConnection.close(server);
             }
             budget.release();
-        }
-    }
-
-    /** A client would take an orderly close for an empty response. */
-    private static void reset(SocketChannel client) {
-        try (client) {
-            client.setOption(StandardSocketOptions.SO_LINGER, 0);
-        } catch (IOException e) {
-            // The client has gone.
         }
     }
 }

@@ -8,18 +8,26 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A client connection and the server connection that it is forwarded to. */
 record RelayedConnection(Socket client, Socket upstream) {
+    /**
+     * How long a client may keep a connection that the server has ended, and so the relay's budget.
+     */
+    private static final Duration AFTER_SERVER_END = Duration.ofSeconds(60);
 
     /**
      * Starts forwarding and returns immediately; {@code end} is called once both directions are
      * closed.
      */
     void run(Runnable end) {
-        var back = Thread.ofVirtual().name("relay-downstream").start(() -> copy(upstream, client));
+        var forth = Thread.ofVirtual().name("relay-upstream").start(() -> copy(client, upstream));
         Thread.ofVirtual()
-                .name("relay-upstream")
+                .name("relay-downstream")
                 .start(() -> {
-                    copy(client, upstream);
-                    join(back);
+                    copy(upstream, client);
+                    try {
+                        var _ = forth.join(AFTER_SERVER_END);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
                     close();
                     end.run();
                 });
@@ -32,8 +40,18 @@ record RelayedConnection(Socket client, Socket upstream) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
-        } catch (IOException reset) {
-            close();
+        } catch (IOException failed) {
+            reset(client);
+            reset(upstream);
+        }
+    }
+
+    /** Closes a socket so that its peer does not take what it has received for a whole response. */
+    static void reset(Socket socket) {
+        try (socket) {
+            socket.setSoLinger(true, 0);
+        } catch (IOException alreadyClosed) {
+            // Its peer has gone.
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** An nftables interval set of addresses or ports, shared by all rules with the same ranges. */
@@ -54,6 +55,8 @@ final class NftIntervalSet implements NftObject {
             return rest;
         }
     }
+
+    private static final int RANGES_PER_COMMAND = 500;
 
     private final String type;
     private final List<Range> ranges;
@@ -135,8 +138,17 @@ final class NftIntervalSet implements NftObject {
 
     @Override
     public String create(String table) {
-        return "add set %s %s { type %s; flags interval; elements = { %s }; }\n"
-                .formatted(table, name, type, elements);
+        return Stream.of(elements.split(", ", -1))
+                .gather(Gatherers.windowFixed(RANGES_PER_COMMAND))
+                .map(some ->
+                        "add element %s %s { %s }\n"
+                                .formatted(table, name, String.join(", ", some)))
+                .collect(
+                        joining(
+                                "",
+                                "add set %s %s { type %s; flags interval; }\n"
+                                        .formatted(table, name, type),
+                                ""));
     }
 
     @Override

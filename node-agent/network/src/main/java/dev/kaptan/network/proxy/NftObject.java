@@ -23,7 +23,9 @@ public interface NftObject {
     }
 
     /**
-     * Returns the nft commands that create this object, for {@link NftSyntax#translate}.
+     * Returns the nft commands that create this object, for {@link NftSyntax#translate}. An object
+     * that can be large has many short commands, each on one line, because they may have to be sent
+     * separately.
      *
      * @param table the table's family and name
      */

@@ -108,10 +108,25 @@ final class NftTableSyncer {
         if (!change.isEmpty() && !tryAtOnce(table.change(change))) {
             var halves = change.halves();
             if (halves.size() == 1) {
-                throw new IOException("a chain is too large for nft in a user namespace");
+                applyInHalves(table.change(change).lines().toList());
+                return;
             }
             for (var half : halves) {
                 apply(half);
+            }
+        }
+    }
+
+    /** Creates one large chain or set, to which nothing refers yet. */
+    private void applyInHalves(List<String> commands) throws IOException, InterruptedException {
+        if (commands.size() == 1) {
+            throw new IOException("a command is too large for nft in a user namespace");
+        }
+        int middle = commands.size() / 2;
+        for (var half :
+                List.of(commands.subList(0, middle), commands.subList(middle, commands.size()))) {
+            if (!tryAtOnce(String.join("\n", half) + "\n")) {
+                applyInHalves(half);
             }
         }
     }

@@ -90,19 +90,26 @@ class LargeRuleSetTest {
         return ServiceRulePlanner.of(ports, AddressClaims.of("1", ""));
     }
 
+    private static ExternalCommand.BackgroundProcess startNamespaces() {
+        return ExternalCommand.of(
+                        "unshare",
+                        "--map-root-user",
+                        "--net",
+                        "sh",
+                        "-c",
+                        "echo $$ made; exec sleep 600")
+                .start();
+    }
+
+    private static UserNamespaceHost hostOf(ExternalCommand.BackgroundProcess namespaces) {
+        namespaces.awaitOutput(" made", TIMEOUT);
+        return new UserNamespaceHost(namespaces.output().split(" ")[0], new ArrayList<>());
+    }
+
     @Test
     void aLargeTableIsWrittenAndChangedInSteps() throws Exception {
-        try (var namespaces =
-                ExternalCommand.of(
-                                "unshare",
-                                "--map-root-user",
-                                "--net",
-                                "sh",
-                                "-c",
-                                "echo $$ made; exec sleep 600")
-                        .start()) {
-            namespaces.awaitOutput(" made", TIMEOUT);
-            var host = new UserNamespaceHost(namespaces.output().split(" ")[0], new ArrayList<>());
+        try (var namespaces = startNamespaces()) {
+            var host = hostOf(namespaces);
             var rules = new NftTableSyncer(new NftScriptWriter(SETTINGS), host, _ -> {});
 
             for (var endpoint : List.of("10.244.0.7", "10.244.0.8")) {
@@ -117,6 +124,31 @@ class LargeRuleSetTest {
                     .filteredOn(script -> script.contains("chain loading {"))
                     .as("only the first write holds new connections back")
                     .hasSizeLessThan(2);
+        }
+    }
+
+    private record LargeChain(String name, List<String> rules, int rank) implements NftChain {}
+
+    @Test
+    void aLargeChainIsCreatedInSteps() throws Exception {
+        try (var namespaces = startNamespaces()) {
+            var host = hostOf(namespaces);
+            var rules = new NftTableSyncer(new NftScriptWriter(SETTINGS), host, _ -> {});
+            var chain =
+                    new LargeChain(
+                            "large",
+                            IntStream.rangeClosed(1, 2_048)
+                                    .mapToObj("ip saddr 192.0.2.1 tcp dport %d return"::formatted)
+                                    .toList(),
+                            1);
+
+            rules.replace(
+                    "policy", List.of(new NftElementClaim("policy", List.of(), Set.of(chain))));
+            rules.write();
+
+            assertThat(host.runNft("list table ip large"))
+                    .doesNotContain("loading")
+                    .containsSubsequence(chain.rules());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.service.DurableFiles;
@@ -20,7 +21,9 @@ import java.util.List;
 record PodCidrAllocator(CidrClaims claims) {
 
     static PodCidrAllocator ofHost() {
-        return new PodCidrAllocator(new CidrClaims(Path.of("/var/lib/kaptan/pod-ranges")));
+        // A cluster without root shares its network with no other.
+        var shared = Rootless.isEntered() ? Rootless.DIRECTORY : Path.of("/var/lib/kaptan");
+        return new PodCidrAllocator(new CidrClaims(shared.resolve("pod-ranges")));
     }
 
     IpPrefix of(EngineDirectoryLayout files) throws IOException {

@@ -35,7 +35,7 @@ public record ClusterNamespaces(List<String> options) {
             cover() {
                 cd "$1" && mount -n -t tmpfs -o mode=755 tmpfs "$1"
                 for name in *; do
-                    case $name in cni | containerd | kaptan* | mount | netns | xtables.lock) continue ;; esac
+                    case $name in cni | containerd | kaptan-rootless | mount | netns | xtables.lock) continue ;; esac
                     if [ -L "$name" ]; then cp -P "./$name" "$1/" && continue; fi
                     if [ -d "$name" ]; then mkdir "$1/$name"; else : >"$1/$name"; fi
                     mount -nc --rbind "./$name" "$1/$name" 2>/dev/null || true
@@ -43,7 +43,7 @@ public record ClusterNamespaces(List<String> options) {
             }
             cover /run
             cover /var/lib
-            for name in cni kaptan; do mount -n -t tmpfs -o mode=755,X-mount.mkdir tmpfs /var/lib/$name; done
+            mount -n -t tmpfs -o mode=755,X-mount.mkdir tmpfs /var/lib/cni
             mount -n -o remount,bind,ro /var/lib
             mkdir -p /run/netns %1$s
             : >%2$s
