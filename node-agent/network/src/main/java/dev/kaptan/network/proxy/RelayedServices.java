@@ -41,7 +41,7 @@ final class RelayedServices {
                 new ServiceCidrRouteInstaller(host, settings.podNetwork(), settings.networks());
         this.internal =
                 Stream.concat(settings.bridgedNetworks(), settings.networks().stream())
-                        .map(IpPrefix::parseSubnet)
+                        .flatMap(range -> IpPrefix.parseOnePerFamily(range).stream())
                         .toList();
     }
 
