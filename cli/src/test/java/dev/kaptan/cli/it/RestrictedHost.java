@@ -60,7 +60,7 @@ final class RestrictedHost implements AutoCloseable {
             [ ! -S /run/docker.sock ] || mount --bind /dev/null /run/docker.sock
             install -d -m 700 -o $uid -g $uid $scratch/ada
             cp kaptan README.md $scratch/ada/
-            mount --bind -o X-mount.mkdir %s /var/lib/build
+            cp -rT %s /var/lib/build && chmod -R a+rX /var/lib/build $scratch/ada/*
 
             mkdir -p $scratch/image $scratch/web/v2/busybox/blobs $scratch/web/v2/busybox/manifests
             tar -xf %s -C $scratch/image
