@@ -2,10 +2,14 @@ package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
+import dev.kaptan.helpers.text.ShellQuoting;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,17 +59,19 @@ final class ControlPlanes implements AutoCloseable {
 
     /** Describes clusters that run no containers. */
     ControlPlanes(ControlPlaneOptions options) throws IOException {
-        this(options, "simulated", upstream -> upstream);
+        this(options, "simulated", upstream -> upstream, null);
     }
 
     /**
      * @param engine that of Kaptan's clusters
      * @param withNode adds the counterpart of that engine to upstream's control plane
+     * @param user who runs Kaptan's clusters; null for the current user
      */
     ControlPlanes(
             ControlPlaneOptions options,
             String engine,
-            Function<UpstreamControlPlane, ServerUnderTest> withNode)
+            Function<UpstreamControlPlane, ServerUnderTest> withNode,
+            @Nullable String user)
             throws IOException {
         sides = options.selection.sides();
         if (sides.contains(Side.KUBERNETES)) {
@@ -84,9 +90,45 @@ final class ControlPlanes implements AutoCloseable {
                             ? new ControlPlane(
                                     withNode.apply(upstream(options, certificates, data, port)),
                                     issuer.kubeconfig())
-                            : kaptan(options.selection.command(side), data, port, engine));
+                            : kaptan(
+                                    user == null
+                                            ? options.selection.command(side)
+                                            : commandOf(user, options.selection.command(side)),
+                                    data,
+                                    port,
+                                    engine));
         }
         Runtime.getRuntime().addShutdownHook(onInterrupt);
+    }
+
+    /**
+     * Gives the directory to a user as a home, and returns a script that runs a command as that
+     * user.
+     */
+    private Path commandOf(String user, Path command) throws IOException {
+        Files.setOwner(
+                directory,
+                directory
+                        .getFileSystem()
+                        .getUserPrincipalLookupService()
+                        .lookupPrincipalByName(user));
+        var script =
+                Files.createTempFile(
+                        directory,
+                        "kaptan",
+                        ".sh",
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rwx------")));
+        return Files.writeString(
+                script,
+                """
+                #!/bin/sh
+                exec setpriv --reuid=%1$s --regid="$(id -g %1$s)" --clear-groups env -C / HOME=%2$s %3$s "$@"
+                """
+                        .formatted(
+                                ShellQuoting.quote(user),
+                                ShellQuoting.quote(directory.toString()),
+                                ShellQuoting.quote(command.toAbsolutePath().toString())));
     }
 
     private static UpstreamControlPlane upstream(

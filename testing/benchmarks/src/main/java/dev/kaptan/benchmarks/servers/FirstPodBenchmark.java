@@ -5,8 +5,11 @@ import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.servers.TargetTable.Target;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 
@@ -30,9 +33,14 @@ public final class FirstPodBenchmark implements Benchmark {
 
     @Mixin private final ControlPlaneOptions options = new ControlPlaneOptions();
 
+    @Option(
+            names = "--user",
+            description = "Run Kaptan as this user, who has subordinate IDs and can read the build")
+    private @Nullable String user;
+
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated())) {
+        try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated(), user)) {
             planes.prepare(cluster -> RequestRates.measure(cluster, RequestRates.CLIENTS));
             var seconds =
                     planes.restarts(
@@ -44,7 +52,7 @@ public final class FirstPodBenchmark implements Benchmark {
                     each -> each,
                     2,
                     Target.NONE,
-                    Target.atMost(0.3));
+                    Target.atMost(user == null ? 0.3 : 0.25));
             return table.report();
         }
     }

@@ -73,7 +73,7 @@ public final class NodeAgentBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated())) {
+        try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated(), null)) {
             planes.prepare(cluster -> RequestRates.measure(cluster, RequestRates.CLIENTS));
             var results =
                     planes.onNewClusters(
