@@ -57,6 +57,7 @@
     <module>node-agent/network</module>
     <module>node-agent/app</module>
     <module>cluster/core</module>
+    <module>cluster/observation</module>
     <module>cluster/exploration</module>
     <module>cluster/store</module>
     <module>cluster/starter</module>
@@ -285,6 +286,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-junit-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-observation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-exploration</artifactId>
   <name>Kaptan :: exploration</name>
-  <description>Finds bugs in operators: an observed cluster in memory, faults, scenarios and reports</description>
+  <description>Finds bugs in operators: scenarios, faults, a judge of their runs, and reports</description>
 
   <properties>
     <!-- kaptan-junit loads this module in Java 21 projects. -->
@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-cluster</artifactId>
+      <artifactId>kaptan-observation</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -6,9 +6,9 @@ import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterSettings;
+import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.testcluster.JunitClusterProvider;
 
 import io.fabric8.kubernetes.client.Config;

@@ -8,7 +8,6 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.process.OperatorProgram;
 import dev.kaptan.exploration.process.OutputTail;
@@ -23,7 +22,8 @@ import dev.kaptan.exploration.run.Explorer;
 import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.exploration.run.RunResult;
 import dev.kaptan.exploration.run.RunSettings;
-import dev.kaptan.exploration.timeline.TimelineEntry;
+import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.timeline.TimelineEntry;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import java.io.IOException;

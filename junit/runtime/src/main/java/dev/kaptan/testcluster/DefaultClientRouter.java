@@ -7,8 +7,8 @@ import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.observation.cluster.TestCluster;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@ package dev.kaptan.testcluster;
 
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.run.EvenSample;
@@ -19,6 +18,7 @@ import dev.kaptan.junit.internal.ExplorationBackend;
 import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.InjectionPoint;
 import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;

@@ -59,6 +59,7 @@ class DependencyRulesTest {
         "dev.kaptan.agent.simulated..",
         "dev.kaptan.agent.worker..",
         "dev.kaptan.cluster..",
+        "dev.kaptan.observation..",
         "dev.kaptan.exploration..",
         "dev.kaptan.testcluster..",
         "dev.kaptan.junit.."
@@ -183,6 +184,7 @@ class DependencyRulesTest {
                         resideInAnyPackage(
                                 "dev.kaptan.cli..",
                                 "dev.kaptan.standalone..",
+                                "dev.kaptan.observation..",
                                 "dev.kaptan.exploration.."))
                 .should()
                 .dependOnClassesThat(

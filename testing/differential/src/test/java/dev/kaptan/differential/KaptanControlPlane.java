@@ -5,7 +5,7 @@ import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.observation.cluster.TestCluster;
 
 /**
  * Kaptan's API server in this JVM, on a loopback port, with the same release and settings as {@link

@@ -8,11 +8,11 @@ import dev.kaptan.cluster.intercept.ClientRequest;
 import dev.kaptan.cluster.intercept.OpenWatches;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.cluster.intercept.ResponseLostException;
-import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.ClusterGateway;
-import dev.kaptan.exploration.state.GeneratedNames;
-import dev.kaptan.exploration.timeline.RecordingStore;
-import dev.kaptan.exploration.timeline.Timeline;
+import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.gateway.ClusterGateway;
+import dev.kaptan.observation.state.GeneratedNames;
+import dev.kaptan.observation.timeline.RecordingStore;
+import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 

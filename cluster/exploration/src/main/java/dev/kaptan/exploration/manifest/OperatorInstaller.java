@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.exploration.run.UserClient;
+import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.service.CpuQuota;
 
 import tools.jackson.databind.node.ObjectNode;

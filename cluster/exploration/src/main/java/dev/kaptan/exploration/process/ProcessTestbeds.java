@@ -10,7 +10,6 @@ import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.cluster.memory.HttpsEndpoint;
 import dev.kaptan.cluster.pki.CertificateProfile;
 import dev.kaptan.cluster.pki.PemEncoder;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
@@ -19,6 +18,7 @@ import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.exploration.run.RunSettings;
 import dev.kaptan.exploration.run.Testbed;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.Cleanups;
 

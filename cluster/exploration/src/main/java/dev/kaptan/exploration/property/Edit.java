@@ -2,7 +2,7 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.manifest.Manifest;
-import dev.kaptan.exploration.timeline.TextDiff;
+import dev.kaptan.observation.timeline.TextDiff;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;

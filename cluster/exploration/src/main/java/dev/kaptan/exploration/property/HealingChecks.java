@@ -4,8 +4,8 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.run.Goal;
 import dev.kaptan.exploration.run.SupervisedRun;
 import dev.kaptan.exploration.run.UserClient;
-import dev.kaptan.exploration.state.Difference;
-import dev.kaptan.exploration.state.ObjectState;
+import dev.kaptan.observation.state.Difference;
+import dev.kaptan.observation.state.ObjectState;
 
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;

@@ -6,10 +6,10 @@ import dev.kaptan.exploration.run.Goal;
 import dev.kaptan.exploration.run.RunResult;
 import dev.kaptan.exploration.run.RunSettings;
 import dev.kaptan.exploration.run.SupervisedRun;
-import dev.kaptan.exploration.state.FinalStateReader;
-import dev.kaptan.exploration.timeline.NewWrites;
-import dev.kaptan.exploration.timeline.TimelineEntry;
-import dev.kaptan.exploration.timeline.TimelineRenderer;
+import dev.kaptan.observation.state.FinalStateReader;
+import dev.kaptan.observation.timeline.NewWrites;
+import dev.kaptan.observation.timeline.TimelineEntry;
+import dev.kaptan.observation.timeline.TimelineRenderer;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.run.Goal;
 import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.exploration.run.Scenario;
-import dev.kaptan.exploration.state.Difference;
+import dev.kaptan.observation.state.Difference;
 
 import tools.jackson.databind.JsonNode;
 

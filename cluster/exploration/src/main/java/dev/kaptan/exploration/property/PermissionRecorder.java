@@ -2,8 +2,8 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.AccessRecorder;
+import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.gateway.AccessRecorder;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -10,10 +10,10 @@ import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.exploration.run.RunResult;
 import dev.kaptan.exploration.run.Scenario;
 import dev.kaptan.exploration.run.SupervisedRun;
-import dev.kaptan.exploration.state.Difference;
-import dev.kaptan.exploration.state.FinalState;
-import dev.kaptan.exploration.state.ObjectState;
-import dev.kaptan.exploration.timeline.ObjectFields;
+import dev.kaptan.observation.state.Difference;
+import dev.kaptan.observation.state.FinalState;
+import dev.kaptan.observation.state.ObjectState;
+import dev.kaptan.observation.timeline.ObjectFields;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.kaptan.exploration.report;
 
 import dev.kaptan.exploration.property.CheckResult;
 import dev.kaptan.exploration.property.Outcome;
-import dev.kaptan.exploration.timeline.TimelineRenderer;
+import dev.kaptan.observation.timeline.TimelineRenderer;
 
 import java.util.Locale;
 

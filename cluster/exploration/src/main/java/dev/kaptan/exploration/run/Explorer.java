@@ -2,11 +2,11 @@ package dev.kaptan.exploration.run;
 
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.fault.Fault;
-import dev.kaptan.exploration.state.Difference;
-import dev.kaptan.exploration.state.FinalState;
-import dev.kaptan.exploration.state.Variation;
-import dev.kaptan.exploration.timeline.NewWrites;
-import dev.kaptan.exploration.timeline.TimelineEntry;
+import dev.kaptan.observation.state.Difference;
+import dev.kaptan.observation.state.FinalState;
+import dev.kaptan.observation.state.Variation;
+import dev.kaptan.observation.timeline.NewWrites;
+import dev.kaptan.observation.timeline.TimelineEntry;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.exploration.run;
 
-import dev.kaptan.exploration.state.Difference;
-import dev.kaptan.exploration.state.FinalState;
+import dev.kaptan.observation.state.Difference;
+import dev.kaptan.observation.state.FinalState;
 
 import java.util.List;
 import java.util.function.Predicate;

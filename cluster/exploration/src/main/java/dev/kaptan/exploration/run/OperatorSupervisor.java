@@ -8,7 +8,7 @@ import dev.kaptan.cluster.intercept.ClientRequest;
 import dev.kaptan.cluster.intercept.OpenWatches;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.exploration.fault.WriteFaultInjector;
-import dev.kaptan.exploration.timeline.Timeline;
+import dev.kaptan.observation.timeline.Timeline;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

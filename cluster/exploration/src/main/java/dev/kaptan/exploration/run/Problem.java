@@ -1,6 +1,6 @@
 package dev.kaptan.exploration.run;
 
-import dev.kaptan.exploration.state.Difference;
+import dev.kaptan.observation.state.Difference;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.run;
 
 import dev.kaptan.exploration.fault.Fault;
-import dev.kaptan.exploration.state.Difference;
-import dev.kaptan.exploration.state.FinalState;
-import dev.kaptan.exploration.timeline.TimelineEntry;
+import dev.kaptan.observation.state.Difference;
+import dev.kaptan.observation.state.FinalState;
+import dev.kaptan.observation.timeline.TimelineEntry;
 
 import org.jspecify.annotations.Nullable;
 

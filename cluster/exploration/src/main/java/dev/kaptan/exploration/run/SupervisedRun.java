@@ -3,13 +3,13 @@ package dev.kaptan.exploration.run;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.fault.WriteFaultInjector;
-import dev.kaptan.exploration.state.FinalState;
-import dev.kaptan.exploration.state.FinalStateReader;
-import dev.kaptan.exploration.state.GeneratedNames;
-import dev.kaptan.exploration.state.Variation;
-import dev.kaptan.exploration.timeline.NewWrites;
-import dev.kaptan.exploration.timeline.Timeline;
-import dev.kaptan.exploration.timeline.TimelineEntry;
+import dev.kaptan.observation.state.FinalState;
+import dev.kaptan.observation.state.FinalStateReader;
+import dev.kaptan.observation.state.GeneratedNames;
+import dev.kaptan.observation.state.Variation;
+import dev.kaptan.observation.timeline.NewWrites;
+import dev.kaptan.observation.timeline.Timeline;
+import dev.kaptan.observation.timeline.TimelineEntry;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.exploration.run;
 
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
 import dev.kaptan.exploration.fault.Fault;
+import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;

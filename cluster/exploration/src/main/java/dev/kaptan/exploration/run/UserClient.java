@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.gateway.ClusterGateway;
+import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.gateway.ClusterGateway;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -7,9 +7,9 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.cluster.TestCluster;
-import dev.kaptan.exploration.state.GeneratedNames;
-import dev.kaptan.exploration.state.Variation;
+import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.state.GeneratedNames;
+import dev.kaptan.observation.state.Variation;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

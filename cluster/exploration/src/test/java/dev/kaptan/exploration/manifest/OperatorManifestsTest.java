@@ -9,7 +9,7 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.cluster.pki.X509Certificates;
-import dev.kaptan.exploration.cluster.TestCluster;
+import dev.kaptan.observation.cluster.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

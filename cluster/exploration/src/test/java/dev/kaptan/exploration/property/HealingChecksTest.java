@@ -3,7 +3,7 @@ package dev.kaptan.exploration.property;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.exploration.state.ObjectState;
+import dev.kaptan.observation.state.ObjectState;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package dev.kaptan.testcluster.rbac;
 
-import dev.kaptan.exploration.gateway.AccessRecorder;
+import dev.kaptan.observation.gateway.AccessRecorder;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.List;

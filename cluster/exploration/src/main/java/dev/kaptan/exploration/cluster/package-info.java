@@ -1,5 +1,0 @@
-/** The preset of the cluster builder for tests: in memory, with every request observed. */
-@NullMarked
-package dev.kaptan.exploration.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The way of every request of a test cluster: identifies its client, lets interceptors change it,
- * and records it.
- */
-@NullMarked
-package dev.kaptan.exploration.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The state in which a run ends, and its comparison with that of other runs. */
-@NullMarked
-package dev.kaptan.exploration.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package dev.kaptan.observation.cluster;
+
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+
+/**
+ * How much a request needs the controllers, scheduler and nodes. They cost more to start than the
+ * API server, and many tests use only ConfigMaps, Secrets and custom resources.
+ */
+enum ComponentDemand {
+    NONE,
+    /** The garbage collector may have work afterwards. */
+    EVENTUALLY,
+    /** The response may depend on what the components create, such as Nodes or aggregated roles. */
+    NOW;
+
+    private static final Set<String> PLAIN_DATA =
+            Set.of("configmaps", "secrets", "leases", "events", "customresourcedefinitions");
+
+    static ComponentDemand of(ApiRequest request) {
+        var info = request.info();
+        if (!info.resourceRequest()) {
+            return NONE;
+        }
+        boolean custom = info.apiGroup().contains(".") && !info.apiGroup().endsWith(".k8s.io");
+        if (!custom && !PLAIN_DATA.contains(info.resource())) {
+            return NOW;
+        }
+        boolean owned =
+                new String(request.body().read(), StandardCharsets.ISO_8859_1)
+                        .contains("ownerReferences");
+        return owned || info.verb().startsWith("delete") ? EVENTUALLY : NONE;
+    }
+}

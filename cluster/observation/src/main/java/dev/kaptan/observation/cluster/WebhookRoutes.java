@@ -1,0 +1,43 @@
+package dev.kaptan.observation.cluster;
+
+import dev.kaptan.api.engine.webhook.WebhookCaller;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Sends the webhook calls for some Services to servers of the test. Thread-safe. */
+public final class WebhookRoutes {
+
+    private final Map<String, URI> routes = new ConcurrentHashMap<>();
+
+    /** Adds a route, and returns the action that removes it. */
+    public Runnable add(String namespace, String service, URI target) {
+        if (!target.toString().matches("https?://[^/?#]+/?")) {
+            throw new IllegalArgumentException(
+                    "the target must look like http://localhost:8080, not " + target);
+        }
+        var key = namespace + "/" + service;
+        var origin = URI.create(target.getScheme() + "://" + target.getRawAuthority());
+        routes.put(key, origin);
+        return () -> routes.remove(key, origin);
+    }
+
+    /** Returns a caller that follows these routes. */
+    WebhookCaller over(WebhookCaller client) {
+        return new WebhookCaller() {
+            @Override
+            public @Nullable URI route(String namespace, String service) {
+                return routes.get(namespace + "/" + service);
+            }
+
+            @Override
+            public byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout) {
+                return client.post(endpoint, json, timeout);
+            }
+        };
+    }
+}

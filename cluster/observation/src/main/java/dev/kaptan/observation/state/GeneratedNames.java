@@ -1,0 +1,72 @@
+package dev.kaptan.observation.state;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.timeline.Timeline;
+import dev.kaptan.observation.timeline.TimelineEntry;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The names with a random part in a run. Thread-safe. */
+public final class GeneratedNames {
+
+    private final Timeline timeline;
+    private final Variation variation;
+
+    /** The masked form of each name. A name that contains another one is replaced first. */
+    private final Map<String, String> masked =
+            new TreeMap<>(
+                    Comparator.comparingInt(String::length)
+                            .reversed()
+                            .thenComparing(Comparator.naturalOrder()));
+
+    private long position;
+
+    public GeneratedNames(Timeline timeline, Variation variation) {
+        this.timeline = timeline;
+        this.variation = variation;
+    }
+
+    /** Returns the name of an object, which need not exist yet, without its random part. */
+    public String stable(String name) {
+        return variation.withoutRandomParts(mask(name)).replace("*", "");
+    }
+
+    /** Replaces the random part of every name in a text by an asterisk. */
+    synchronized String mask(String text) {
+        readNewCreations();
+        var result = text;
+        for (var each : masked.entrySet()) {
+            result = result.replace(each.getKey(), each.getValue());
+        }
+        return result;
+    }
+
+    private void readNewCreations() {
+        long end = timeline.position();
+        if (end == position) {
+            return;
+        }
+        for (var entry : timeline.since(position)) {
+            if (entry instanceof TimelineEntry.Write write && write.before() == null) {
+                add(write.object().path("metadata"));
+            }
+        }
+        position = end;
+    }
+
+    /** StatefulSet Pods have a generateName too, but their names end in an ordinal. */
+    private void add(JsonNode metadata) {
+        var prefix = Json.text(metadata, "generateName");
+        var name = Json.text(metadata, "name");
+        if (!prefix.isEmpty() && !name.matches(Pattern.quote(prefix) + "\\d{1,4}")) {
+            masked.put(name, prefix + "*");
+        } else if (!variation.withoutRandomParts(name).equals(name)) {
+            masked.put(name, variation.withoutRandomParts(name));
+        }
+    }
+}
