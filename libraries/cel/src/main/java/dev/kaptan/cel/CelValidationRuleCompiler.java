@@ -18,19 +18,15 @@ import java.util.List;
 
 /**
  * Compiles and evaluates the Common Expression Language (CEL) validation rules of custom resources.
+ *
+ * @param release the release whose messages report violations
  */
-public final class CelValidationRuleCompiler implements ValidationRuleCompiler {
-
-    private final KubernetesRelease release;
+public record CelValidationRuleCompiler(KubernetesRelease release)
+        implements ValidationRuleCompiler {
 
     /** Creates a compiler for the default release. */
     public CelValidationRuleCompiler() {
         this(KubernetesRelease.DEFAULT);
-    }
-
-    /** Creates a compiler whose rules report violations with the messages of the release. */
-    public CelValidationRuleCompiler(KubernetesRelease release) {
-        this.release = release;
     }
 
     @Override

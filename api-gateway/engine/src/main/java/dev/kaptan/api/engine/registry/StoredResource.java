@@ -10,7 +10,9 @@ import dev.kaptan.api.engine.storage.cache.SelectableFieldIndex;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
+import dev.kaptan.api.model.builtin.extension.CrdStrategy;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.PartialJson;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.StorageConversion;
@@ -145,8 +147,13 @@ final class StoredResource implements AutoCloseable {
     private @Nullable CachedObject cached(Entry entry) {
         try {
             byte[] json = decrypt(entry);
-            ObjectNode tree = Json.parseObject(json);
-            boolean revised = versions.getFirst().strategy().coerceStored(tree);
+            KindStrategy strategy = versions.getFirst().strategy();
+            // The spec of a CRD can have a megabyte, and no selector reads it.
+            ObjectNode tree =
+                    strategy instanceof CrdStrategy
+                            ? PartialJson.except(json, List.of("spec"), (from, to) -> Json.object())
+                            : Json.parseObject(json);
+            boolean revised = strategy.coerceStored(tree);
             return CachedObject.of(
                     fields,
                     entry.key(),

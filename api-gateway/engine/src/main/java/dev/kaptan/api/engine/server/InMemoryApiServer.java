@@ -54,7 +54,7 @@ public final class InMemoryApiServer implements AutoCloseable {
     private final HandlerChain chain;
     private final AccessListeners listeners;
     private final CredentialAuthenticator tokens;
-    private final boolean rbac;
+    private final InMemoryServerSettings settings;
 
     /**
      * Starts the server and waits until it is ready. The caller closes the store and the webhook
@@ -76,7 +76,7 @@ public final class InMemoryApiServer implements AutoCloseable {
             WebhookCaller webhooks,
             DeferredMeters meters,
             RequestFilter publicPaths) {
-        rbac = settings.rbac();
+        this.settings = settings;
         // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
         // the first cluster's startup time in a JVM.
         var given = settings.serviceAccounts();
@@ -167,9 +167,13 @@ public final class InMemoryApiServer implements AutoCloseable {
                         .orAnonymous(path -> anonymous));
     }
 
+    public InMemoryServerSettings settings() {
+        return settings;
+    }
+
     /** Makes an authenticated user an administrator if RBAC is off. */
     private User promote(User user) {
-        if (rbac
+        if (settings.rbac()
                 || user.name().equals(User.ANONYMOUS)
                 || user.groups().contains(User.MASTERS_GROUP)) {
             return user;

@@ -143,7 +143,7 @@ public final class Json {
         }
     }
 
-    private static final JsonFactory FACTORY = new JsonFactory();
+    static final JsonFactory FACTORY = new JsonFactory();
 
     /** Serializes a tree as compact UTF-8. */
     public static byte[] bytes(JsonNode tree) {

@@ -69,7 +69,7 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
         }
         return switch (format.view()) {
             case OBJECT -> frame(type, served.json());
-            case METADATA -> frame(type, ObjectViews.partialMetadata(served.tree()));
+            case METADATA -> frame(type, ObjectViews.partialMetadata(served.head()));
             case TABLE -> frame(type, table(served.revision(), List.of(served.tree())));
         };
     }

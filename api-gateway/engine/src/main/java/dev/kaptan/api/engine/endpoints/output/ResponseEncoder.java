@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Encodes objects, lists and other JSON documents in the negotiated format. */
@@ -117,8 +118,11 @@ public final class ResponseEncoder {
         if (objects.isEmpty()) {
             return tree(200, shell, format, List.of());
         }
+        Function<CachedObject, ObjectNode> parse =
+                format.view() == View.METADATA ? CachedObject::head : CachedObject::tree;
         var content =
-                new TranscodedListContent(shell, objects, item(kind, format), format.syntax());
+                new TranscodedListContent(
+                        shell, objects, parse.andThen(item(kind, format)), format.syntax());
         return document(200, format.syntax(), content, List.of());
     }
 

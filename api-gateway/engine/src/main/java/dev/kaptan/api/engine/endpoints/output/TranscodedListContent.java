@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** A list response in YAML or in another view, such as a table. */
 final class TranscodedListContent extends LazyListContent {
@@ -21,7 +21,7 @@ final class TranscodedListContent extends LazyListContent {
     private static final String NO_YAML_ITEMS = " []\n";
 
     private final ObjectNode shell;
-    private final UnaryOperator<ObjectNode> item;
+    private final Function<CachedObject, ObjectNode> item;
     private final Syntax syntax;
 
     /**
@@ -34,7 +34,7 @@ final class TranscodedListContent extends LazyListContent {
     TranscodedListContent(
             ObjectNode shell,
             List<CachedObject> objects,
-            UnaryOperator<ObjectNode> item,
+            Function<CachedObject, ObjectNode> item,
             Syntax syntax) {
         super(objects);
         this.shell = shell;
@@ -54,7 +54,7 @@ final class TranscodedListContent extends LazyListContent {
             if (chunks.size() > 1) {
                 chunks.add(new byte[] {','});
             }
-            chunks.add(Json.bytes(item.apply(object.tree())));
+            chunks.add(Json.bytes(item.apply(object)));
         });
         chunks.add(new byte[] {']', '}'});
         return chunks;
@@ -63,7 +63,7 @@ final class TranscodedListContent extends LazyListContent {
     private List<byte[]> yaml() {
         var chunks = new ArrayList<byte[]>();
         chunks.add(without(Yaml.bytes(shell), NO_YAML_ITEMS, "\n"));
-        forEachObject(object -> chunks.add(sequenceItem(Yaml.bytes(item.apply(object.tree())))));
+        forEachObject(object -> chunks.add(sequenceItem(Yaml.bytes(item.apply(object)))));
         return chunks;
     }
 

@@ -24,6 +24,11 @@ record Crd(ObjectNode tree) {
                             each -> Json.text(each.tree, "metadata", "creationTimestamp"))
                     .thenComparing(Crd::name);
 
+    /** Parses a CRD, except for its schemas. Only such a CRD can be compiled into kinds. */
+    static Crd parse(byte[] json) {
+        return new Crd(CrdSchema.parseCrd(json));
+    }
+
     String name() {
         return MetadataFields.name(tree);
     }
@@ -56,23 +61,6 @@ record Crd(ObjectNode tree) {
     /** Returns the generation, which counts spec changes. */
     long generation() {
         return Json.at(tree, "metadata", "generation").asLong(0);
-    }
-
-    /** Returns a copy without {@code spec.versions} and managedFields, to save memory. */
-    Crd withoutVersions() {
-        ObjectNode small = Json.object();
-        small.setAll(tree);
-        small.set("metadata", without(tree.path("metadata"), "managedFields"));
-        small.set("spec", without(spec(), "versions"));
-        return new Crd(small);
-    }
-
-    private static ObjectNode without(JsonNode object, String field) {
-        ObjectNode rest = Json.object();
-        object.properties().stream()
-                .filter(each -> !each.getKey().equals(field))
-                .forEach(each -> rest.set(each.getKey(), each.getValue()));
-        return rest;
     }
 
     List<ObjectNode> versions() {

@@ -9,7 +9,6 @@ import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
 import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
-import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
@@ -51,14 +50,7 @@ public final class CrdController implements AutoCloseable {
     /** How long discovery waits for the newest CRDs before it responds without them. */
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A CRD at one revision. Its large schemas are dropped once its kinds have been built. */
-    private record ObservedCrd(long revision, Crd crd) {
-        ObservedCrd withoutVersions() {
-            return crd.versions().isEmpty()
-                    ? this
-                    : new ObservedCrd(revision, crd.withoutVersions());
-        }
-    }
+    private record ObservedCrd(long revision, Crd crd) {}
 
     private final ServedResource crds;
     private final ResourceRegistry registry;
@@ -114,9 +106,7 @@ public final class CrdController implements AutoCloseable {
                 registry.current()
                         .require("apiextensions.k8s.io", "v1", "customresourcedefinitions");
         var writer = new CrdStatusWriter(crds, pipeline);
-        var factory =
-                new CrdKindFactory(
-                        schema -> CustomResourceSchema.of(schema, rules), webhooks::conversion);
+        var factory = new CrdKindFactory(rules, webhooks::conversion);
         return new CrdController(
                 crds,
                 registry,
@@ -278,7 +268,6 @@ public final class CrdController implements AutoCloseable {
             registry.change(others -> withoutCustom(others).plus(now));
             kinds = now;
         }
-        known.replaceAll((key, each) -> each.withoutVersions());
     }
 
     private static Kinds withoutCustom(Kinds kinds) {
@@ -291,7 +280,7 @@ public final class CrdController implements AutoCloseable {
         for (CachedObject object : state.all(crds.prefix(""))) {
             ObservedCrd current = known.remove(object.key());
             if (current == null || current.revision() != object.revision()) {
-                current = new ObservedCrd(object.revision(), new Crd(object.tree()));
+                current = new ObservedCrd(object.revision(), Crd.parse(object.stored()));
                 dirtyGroups.add(current.crd().group());
             }
             next.put(object.key(), current);

@@ -6,6 +6,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.SelectableField;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.kind.Subresource.ScalePaths;
+import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,13 +35,12 @@ final class CrdKindFactory {
     private static final KubeVersionComparator ORDER = new KubeVersionComparator();
     private static final List<String> SUBRESOURCE_VERBS = List.of("get", "patch", "update");
 
-    private final Function<ObjectNode, CustomResourceSchema> schemas;
+    private final ValidationRuleCompiler compiler;
     private final Function<Crd, CustomResourceConverter> conversions;
 
     CrdKindFactory(
-            Function<ObjectNode, CustomResourceSchema> schemas,
-            Function<Crd, CustomResourceConverter> conversions) {
-        this.schemas = schemas;
+            ValidationRuleCompiler compiler, Function<Crd, CustomResourceConverter> conversions) {
+        this.compiler = compiler;
         this.conversions = conversions;
     }
 
@@ -63,7 +63,7 @@ final class CrdKindFactory {
         String storage = "";
         for (ObjectNode version : crd.versions()) {
             String apiVersion = crd.group() + "/" + name(version);
-            rules.put(apiVersion, schemas.apply(schema(version)));
+            rules.put(apiVersion, CrdSchema.of(version).compile(compiler));
             storage = version.path("storage").asBoolean(false) ? apiVersion : storage;
         }
         if (storage.isEmpty() || crd.plural().isEmpty()) {
@@ -105,21 +105,14 @@ final class CrdKindFactory {
         return version.path("name").asString("");
     }
 
-    private static ObjectNode schema(ObjectNode version) {
-        return Json.at(version, "schema", "openAPIV3Schema") instanceof ObjectNode schema
-                ? schema
-                : Json.object()
-                        .put("type", "object")
-                        .put("x-kubernetes-preserve-unknown-fields", true);
-    }
-
     private static Kind kind(
             Crd crd, ObjectNode version, CrdVersions versions, VersionKinds kinds) {
         String group = crd.group();
         String name = name(version);
         String apiVersion = group + "/" + name;
         ObjectNode names = (ObjectNode) crd.acceptedNames();
-        var definitions = new CrdOpenApiSchemas(group, name, names, schema(version));
+        var schema = CrdSchema.of(version);
+        var definitions = new CrdOpenApiSchemas(group, name, names, schema.json());
         var strategy =
                 new CustomResourceStrategy(
                         new CustomResourceStorageConversion(versions, apiVersion, kinds),
@@ -143,7 +136,7 @@ final class CrdKindFactory {
                 subresources(crd, version),
                 CrdPrinterColumns.of(version),
                 selectableFields(crd, version),
-                ApplySchema.of(definitions),
+                schema.applySchema(definitions),
                 definitions.name(),
                 strategy);
     }

@@ -29,13 +29,13 @@ final class CrdOpenApiSchemas {
     private final byte[] schema;
 
     /** Creates the definitions from a CRD's accepted names and {@code openAPIV3Schema}. */
-    CrdOpenApiSchemas(String group, String version, ObjectNode names, ObjectNode schema) {
+    CrdOpenApiSchemas(String group, String version, ObjectNode names, byte[] schema) {
         this.group = group;
         this.version = version;
         this.kind = names.path("kind").asString("");
         this.listKind = names.path("listKind").asString(kind + "List");
         this.plural = names.path("plural").asString("");
-        this.schema = Json.bytes(schema);
+        this.schema = schema;
     }
 
     /**

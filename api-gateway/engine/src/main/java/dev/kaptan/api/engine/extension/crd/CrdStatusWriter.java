@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.rest.write.UpdateFunction;
 import dev.kaptan.api.engine.rest.write.WritePipeline;
 import dev.kaptan.api.engine.rest.write.WriteScope;
 import dev.kaptan.api.engine.rest.write.WriteTarget;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -35,20 +36,18 @@ final class CrdStatusWriter {
      */
     Crd write(Crd crd, Function<Crd, ObjectNode> change) {
         var target = new WriteTarget(crds, "status", "", crd.name(), SELF, MANAGER, false);
-        return new Crd(
+        var written =
                 pipeline.write(
+                        target,
+                        WriteScope.STATUS,
+                        UpdateFunction.ofExisting(
                                 target,
-                                WriteScope.STATUS,
-                                UpdateFunction.ofExisting(
-                                        target,
-                                        old -> {
-                                            var now = new Crd(old);
-                                            ObjectNode changed =
-                                                    now.uid().equals(crd.uid())
-                                                            ? change.apply(now)
-                                                            : old;
-                                            return changed.deepCopy();
-                                        }))
-                        .object());
+                                old -> {
+                                    var now = new Crd(old);
+                                    ObjectNode changed =
+                                            now.uid().equals(crd.uid()) ? change.apply(now) : old;
+                                    return changed.deepCopy();
+                                }));
+        return Crd.parse(Json.bytes(written.object()));
     }
 }

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
@@ -44,7 +45,7 @@ public final class VirtualKindFactory {
             boolean namespaced,
             ObjectNode schema,
             ValidationRuleCompiler rules) {
-        var definitions = new CrdOpenApiSchemas(group, version, names, schema);
+        var definitions = new CrdOpenApiSchemas(group, version, names, Json.bytes(schema));
         return new Kind(
                 group,
                 version,

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.storage.cache;
 
 import dev.kaptan.api.engine.storage.object.JsonWithResourceVersion;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.PartialJson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,11 @@ public record CachedObject(
 
     public ObjectNode tree() {
         return Json.parseObject(json().bytes());
+    }
+
+    /** Like {@link #tree}, without the fields after the metadata. */
+    public ObjectNode head() {
+        return PartialJson.upTo(json().bytes(), "metadata");
     }
 
     /** Returns a copy with different JSON bytes. */

@@ -52,7 +52,7 @@ class TranscodedListContentTest {
 
     private static byte[] encode(List<ObjectNode> objects, Syntax syntax) throws IOException {
         var cached = objects.stream().map(TranscodedListContentTest::cached).toList();
-        var content = new TranscodedListContent(shell(), cached, object -> object, syntax);
+        var content = new TranscodedListContent(shell(), cached, CachedObject::tree, syntax);
         var out = new ByteArrayOutputStream();
         content.writeTo(out);
         assertThat(content.length()).isEqualTo(out.size());
@@ -94,7 +94,9 @@ class TranscodedListContentTest {
                         computeForAMillisecondUntil(another);
                         return each;
                     };
-            var content = new TranscodedListContent(shell(), objects, slow, syntax);
+            var content =
+                    new TranscodedListContent(
+                            shell(), objects, slow.compose(CachedObject::tree), syntax);
             lists.add(
                     Thread.startVirtualThread(() -> {
                         content.length();
