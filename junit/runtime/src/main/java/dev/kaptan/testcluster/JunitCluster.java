@@ -75,8 +75,10 @@ final class JunitCluster implements ClusterBackend {
 
     @Override
     public void apply(List<ManifestText> files, String namespace) {
-        new ManifestApplier(cluster.client(Caller.administrator("kaptan", Caller.Role.SETUP)))
-                .apply(files, namespace);
+        var applier =
+                new ManifestApplier(
+                        cluster.client(Caller.administrator("kaptan", Caller.Role.SETUP)));
+        cluster.installCrds(files, () -> applier.apply(files, namespace), crd -> {});
     }
 
     @Override

@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -59,8 +60,7 @@ public record OperatorInstaller(
                                 && !isBuiltIn(name)
                                 && namespaces.stream().noneMatch(each -> each.name().equals(name)))
                 .forEach(cluster::createNamespace);
-        manifests.crds().forEach(crd -> crd.with(this::routeConversion).create(user));
-        manifests.crds().forEach(crd -> awaitServed(crd, user));
+        cluster.installCrds(manifests.crds(), () -> createCrds(user), this::routeConversion);
         objects.stream()
                 .filter(each -> !namespaces.contains(each))
                 .forEach(each -> each.create(user));
@@ -72,6 +72,12 @@ public record OperatorInstaller(
                                                 .forEach(this::route))
                                 .create(user));
         cluster.awaitIdle(TIMEOUT);
+    }
+
+    private List<String> createCrds(UserClient user) {
+        manifests.crds().forEach(crd -> crd.with(this::routeConversion).create(user));
+        manifests.crds().forEach(crd -> awaitServed(crd, user));
+        return manifests.crds().stream().map(Manifest::name).toList();
     }
 
     private void routeConversion(ObjectNode crd) {

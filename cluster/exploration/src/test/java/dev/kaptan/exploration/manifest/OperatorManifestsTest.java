@@ -133,19 +133,20 @@ class OperatorManifestsTest {
     void admissionAndConversionWebhooksPointAtTheOperator() throws IOException {
         var keys = CertificateAuthority.signingKey();
         var authority = PemEncoder.of(X509Certificates.selfSigned("ca", keys, Instant.now()));
-        try (var cluster =
-                new TestCluster(
-                        clock -> InMemoryServerSettings.of(clock, 6443, true),
-                        KaptanCluster.builder())) {
-            new OperatorInstaller(read("crd"), "https://127.0.0.1:9443", authority)
-                    .install(cluster);
+        var manifests = read("crd");
+        for (var url : List.of("https://127.0.0.1:9443", "https://127.0.0.1:9444")) {
+            try (var cluster =
+                    new TestCluster(
+                            clock -> InMemoryServerSettings.of(clock, 6443, true),
+                            KaptanCluster.builder())) {
+                new OperatorInstaller(manifests, url, authority).install(cluster);
 
-            assertThat(
-                            cluster.store()
-                                    .objects()
-                                    .flatMap(each -> each.findValuesAsString("url").stream()))
-                    .containsExactlyInAnyOrder(
-                            "https://127.0.0.1:9443/convert", "https://127.0.0.1:9443/validate");
+                assertThat(
+                                cluster.store()
+                                        .objects()
+                                        .flatMap(each -> each.findValuesAsString("url").stream()))
+                        .containsExactlyInAnyOrder(url + "/convert", url + "/validate");
+            }
         }
     }
 

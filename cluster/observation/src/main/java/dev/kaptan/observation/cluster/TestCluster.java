@@ -26,12 +26,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The preset of {@code @KaptanTest} and {@code kaptan explore}: a cluster in memory with a
@@ -54,6 +58,7 @@ public final class TestCluster implements AutoCloseable {
 
     private final InMemoryBackend backend;
     private final KaptanCluster cluster;
+    private final CrdCache crds;
     private volatile boolean startsOnDemand;
 
     /** Completes when the components have done their initial work; null until they are needed. */
@@ -94,6 +99,7 @@ public final class TestCluster implements AutoCloseable {
             throw e;
         }
         cluster.start(KaptanCluster.API_SERVER);
+        crds = new CrdCache(store, backend.server().settings());
     }
 
     private final class Recording implements Instrumentation {
@@ -206,6 +212,21 @@ public final class TestCluster implements AutoCloseable {
                 throw rejection;
             }
         }
+    }
+
+    /**
+     * Installs CRDs: through the API in the JVM's first cluster, and in later ones as a copy of
+     * what the first has stored, unless the result could differ.
+     *
+     * @param source an immutable value that is equal only for the same manifests
+     * @param create creates the CRDs and returns their names; it returns none if it has also
+     *     written other objects
+     * @param adapt changes a copy as {@code create} does for this cluster, such as the URL of a
+     *     conversion webhook. It must not read the schemas, and its result is not validated
+     */
+    public void installCrds(
+            Object source, Supplier<List<String>> create, Consumer<ObjectNode> adapt) {
+        crds.install(source, create, adapt);
     }
 
     public Timeline timeline() {
