@@ -1,6 +1,7 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.engine.ServedApis;
+import dev.kaptan.api.model.builtin.BetaKind;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.FeatureGate;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,9 +41,13 @@ final class ApiSelectionFlags {
                     """
                             .split("\\s+"));
 
-    /** The gates of whole kinds. Kaptan serves only their stable version. */
-    private static final Set<String> KIND_GATES =
-            Set.of("ClusterTrustBundle", "MutatingAdmissionPolicy");
+    /** The resources that no version serves while their gate is off. */
+    private static final Map<String, FeatureGate> GATED_RESOURCES =
+            Map.of(
+                    "clustertrustbundles", FeatureGate.CLUSTER_TRUST_BUNDLE,
+                    "storageversionmigrations", FeatureGate.STORAGE_VERSION_MIGRATOR);
+
+    private static final String BETA_CERTIFICATES = "certificates.k8s.io/v1beta1";
 
     @Option(names = "--emulated-version")
     private String version = KubernetesRelease.DEFAULT.toString();
@@ -60,15 +66,26 @@ final class ApiSelectionFlags {
         for (var gate : switches("--feature-gates", gates).entrySet()) {
             release = with(release, gate.getKey().replaceFirst("^(kube)?:", ""), gate.getValue());
         }
-        var apis = switches("--runtime-config", runtimeConfig);
-        for (var api : apis.entrySet()) {
-            if (api.getValue() && !isServed(release, api.getKey())) {
-                throw new IllegalArgumentException(
-                        "--runtime-config=%s=true is not supported: Kaptan serves the stable APIs of Kubernetes %s"
-                                .formatted(api.getKey(), release));
-            }
-        }
-        return new ServedApis(release, kind -> isEnabled(kind, apis));
+        return select(release, switches("--runtime-config", runtimeConfig));
+    }
+
+    private static ServedApis select(KubernetesRelease release, Map<String, Boolean> apis) {
+        apis.keySet().stream().filter(apis::get).forEach(key -> requireImplemented(release, key));
+        List<BetaKind> betas =
+                !apis.containsValue(true)
+                        ? List.of()
+                        : BetaKind.ALL.stream()
+                                .filter(beta ->
+                                        beta.existsIn(release) && isUngated(release, beta.plural()))
+                                .filter(beta -> setting(keys(beta), apis).orElse(false))
+                                .toList();
+        return new ServedApis(
+                release,
+                kind ->
+                        kind.plural().isEmpty()
+                                || (isUngated(release, kind.plural())
+                                        && setting(keys(kind), apis).orElse(true)),
+                betas);
     }
 
     /** Parses {@code NAME=BOOLEAN} entries. A name alone means true. */
@@ -98,13 +115,10 @@ final class ApiSelectionFlags {
                 }
             }
         }
-        if (!ALWAYS_ON.contains(name) && !KIND_GATES.contains(name) && !name.equals("AllAlpha")) {
+        if (!ALWAYS_ON.contains(name) && !name.equals("AllAlpha")) {
             throw new IllegalArgumentException(problem + "Kaptan does not know this gate");
         }
-        boolean fixed =
-                ALWAYS_ON.contains(name)
-                        || BuiltInKinds.kinds(release).all().stream()
-                                .anyMatch(kind -> kind.kind().equals(name));
+        boolean fixed = ALWAYS_ON.contains(name);
         if (on != fixed) {
             throw new IllegalArgumentException(
                     problem + "it is always %s in Kaptan's %s".formatted(fixed, release));
@@ -112,26 +126,53 @@ final class ApiSelectionFlags {
         return release;
     }
 
-    private static boolean isServed(KubernetesRelease release, String key) {
-        return BuiltInKinds.kinds(release).all().stream()
-                .flatMap(ApiSelectionFlags::keys)
-                .anyMatch(key::equals);
+    /** As upstream, accepts a beta version that the release does not have, and serves nothing. */
+    private static void requireImplemented(KubernetesRelease release, String key) {
+        var problem = "--runtime-config=%s=true is not supported: ".formatted(key);
+        if (key.equals(BETA_CERTIFICATES)
+                && release.isAtLeast(KubernetesRelease.V1_35)
+                && release.enables(FeatureGate.POD_CERTIFICATE_REQUEST)) {
+            throw new IllegalArgumentException(
+                    problem
+                            + "Kaptan does not implement its podcertificaterequests; enable only %s/clustertrustbundles"
+                                    .formatted(key));
+        }
+        var known =
+                Stream.concat(
+                        BuiltInKinds.kinds(release).all().stream().flatMap(ApiSelectionFlags::keys),
+                        BetaKind.ALL.stream().flatMap(ApiSelectionFlags::keys));
+        if (known.noneMatch(key::equals)) {
+            throw new IllegalArgumentException(
+                    problem + "Kaptan does not implement this API in Kubernetes " + release);
+        }
     }
 
-    private static boolean isEnabled(Kind kind, Map<String, Boolean> apis) {
-        return kind.plural().isEmpty()
-                || keys(kind).map(apis::get).filter(Objects::nonNull).findFirst().orElse(true);
+    private static boolean isUngated(KubernetesRelease release, String plural) {
+        FeatureGate gate = GATED_RESOURCES.get(plural);
+        return gate == null || release.enables(gate);
     }
 
-    /** Returns the keys of {@code --runtime-config} that cover a kind, the most specific first. */
+    private static Optional<Boolean> setting(Stream<String> keys, Map<String, Boolean> apis) {
+        return keys.map(apis::get).filter(Objects::nonNull).findFirst();
+    }
+
     private static Stream<String> keys(Kind kind) {
+        return keys(kind.group(), kind.version(), kind.plural());
+    }
+
+    private static Stream<String> keys(BetaKind beta) {
+        return keys(beta.group(), beta.version(), beta.plural());
+    }
+
+    /**
+     * Returns the keys of {@code --runtime-config} that cover a resource, the most specific first.
+     */
+    private static Stream<String> keys(String group, String version, String plural) {
         var names =
-                kind.group().isEmpty()
-                        ? List.of("v1", "api/v1", "/v1")
-                        : List.of(kind.apiVersion());
-        var maturity = kind.version().contains("beta") ? "api/beta" : "api/ga";
+                group.isEmpty() ? List.of("v1", "api/v1", "/v1") : List.of(group + "/" + version);
+        var maturity = version.contains("beta") ? "api/beta" : "api/ga";
         return Stream.of(
-                        names.stream().map(name -> name + "/" + kind.plural()),
+                        names.stream().map(name -> name + "/" + plural),
                         names.stream(),
                         Stream.of(maturity, "api/all"))
                 .flatMap(keys -> keys);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.ServedApis;
+import dev.kaptan.api.model.builtin.BetaKind;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.FeatureGate;
@@ -19,8 +20,14 @@ import java.util.List;
 class ApiServerFlagsTest {
 
     private static ServedApis apis(String flags) {
+        return apis("1.35", flags);
+    }
+
+    private static ServedApis apis(String release, String flags) {
         var required =
-                "--emulated-version=1.35 --service-account-issuer=a"
+                "--emulated-version="
+                        + release
+                        + " --service-account-issuer=a"
                         + " --service-account-signing-key-file=b --service-account-key-file=c ";
         return ApiServerFlags.parse((required + flags).split(" ")).apis.apis();
     }
@@ -59,10 +66,10 @@ class ApiServerFlagsTest {
                     --feature-gates=Unknown=true                 | does not know this gate
                     --feature-gates=ContainerStopSignals=true    | does not implement this alpha feature
                     --feature-gates=WatchList=false              | always true
-                    --feature-gates=MutatingAdmissionPolicy=true | always false
+                    --feature-gates=AllAlpha=true                | always false
                     --feature-gates=EnvFiles=maybe               | must be true or false
-                    --runtime-config=resource.k8s.io/v1beta1     | serves the stable APIs
-                    --runtime-config=api/beta=true               | serves the stable APIs
+                    --runtime-config=coordination.k8s.io/v1beta1 | does not implement this API
+                    --runtime-config=api/alpha=true              | does not implement this API
                     """)
     void aFlagThatCannotBeHonouredIsRejected(String flags, String message) {
         assertThatThrownBy(() -> apis(flags)).hasMessageContaining(message);
@@ -80,5 +87,44 @@ class ApiServerFlagsTest {
     void theMostSpecificRuntimeConfigWins() {
         assertThat(served("batch/v1/cronjobs=false,batch/v1=true,api/v1/pods,api/all=false"))
                 .containsExactlyInAnyOrder("jobs", "pods");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    1.34 | batch/v1=true                              |
+                    1.34 | networking.k8s.io/v1beta1                  | ipaddresses servicecidrs
+                    1.37 | networking.k8s.io/v1beta1                  |
+                    1.35 | resource.k8s.io/v1beta2/devicetaintrules   |
+                    1.36 | resource.k8s.io/v1beta2/devicetaintrules   | devicetaintrules
+                    1.34 | api/all=true,api/beta=false                |
+                    1.36 | api/all=false,storage.k8s.io/v1beta1       | volumeattributesclasses
+                    1.34 | networking.k8s.io/v1beta1/ipaddresses=false,networking.k8s.io/v1beta1 | servicecidrs
+                    1.34 | certificates.k8s.io/v1beta1                |
+                    1.34 | certificates.k8s.io/v1beta1 --feature-gates=ClusterTrustBundle | clustertrustbundles
+                    """)
+    void aBetaVersionIsServedOnRequestIfTheReleaseHasIt(
+            String release, String flags, String plurals) {
+        assertThat(betas(release, flags))
+                .extracting(BetaKind::plural)
+                .containsExactly(plurals == null ? new String[0] : plurals.split(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"api/beta=true", "api/all=true"})
+    void allBetaVersionsCanBeRequestedAtOnce(String flags) {
+        assertThat(betas("1.34", flags)).hasSize(13);
+    }
+
+    @Test
+    void aBetaVersionWithAKindThatIsNotImplementedIsRejected() {
+        assertThatThrownBy(() -> betas("1.37", "certificates.k8s.io/v1beta1"))
+                .hasMessageContaining("podcertificaterequests");
+    }
+
+    private static List<BetaKind> betas(String release, String flags) {
+        return apis(release, "--runtime-config=" + flags).betas();
     }
 }

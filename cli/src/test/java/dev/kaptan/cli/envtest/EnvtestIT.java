@@ -248,7 +248,7 @@ class EnvtestIT {
         try (var admin =
                 start(
                         "--feature-gates=HostnameOverride=true",
-                        "--runtime-config=batch/v1=false",
+                        "--runtime-config=batch/v1=false,resource.k8s.io/v1beta2=true",
                         "--audit-policy-file=" + policy,
                         "--audit-log-path=" + log)) {
             admin.resource(WEB.replace("{containers", "{hostnameOverride: kept, containers"))
@@ -259,6 +259,8 @@ class EnvtestIT {
                     .contains("\"hostnameOverride\":\"kept\"");
             assertThat(admin.raw("/apis")).contains("apps/v1").doesNotContain("batch/v1");
             assertThat(admin.raw("/apis/batch/v1/jobs")).isNull();
+            assertThat(admin.raw("/apis/resource.k8s.io/v1beta2/deviceclasses"))
+                    .contains("DeviceClassList");
             assertThat(log).content().contains("/apis/apps/v1/namespaces/default/deployments");
         }
     }

@@ -111,7 +111,7 @@ final class ApiServerEngine implements ApiServer {
         this.config = config;
         this.registry =
                 new ResourceRegistry(
-                        builtInKinds(config.features().apis().release()),
+                        builtInKinds(config.features().apis()),
                         config.storage().store(),
                         config.storage().transformer());
         this.resources = registry.current();
@@ -201,12 +201,13 @@ final class ApiServerEngine implements ApiServer {
      * Adds CEL rule validation to CRDs and signature verification to CertificateSigningRequests,
      * which the model module cannot do itself.
      */
-    private static Kinds builtInKinds(KubernetesRelease release) {
+    private static Kinds builtInKinds(ServedApis apis) {
+        KubernetesRelease release = apis.release();
         var rules = new CelValidationRuleCompiler(release);
         var crds = new CrdStrategy(new CrdValidator(rules));
         var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::validate);
         var kinds = new ArrayList<Kind>();
-        for (Kind kind : BuiltInKinds.kinds(release).all()) {
+        for (Kind kind : BuiltInKinds.kinds(release, apis.betas()).all()) {
             kinds.add(
                     switch (kind.strategy()) {
                         case CrdStrategy own -> kind.with(crds);

@@ -14,7 +14,7 @@ final class DisabledKinds {
     private @Nullable Kinds remaining;
 
     DisabledKinds(Kinds builtIn, ServedApis apis) {
-        disabled = builtIn.without(apis.enabled());
+        disabled = builtIn.without(apis::serves);
     }
 
     /**

@@ -1,9 +1,12 @@
 package dev.kaptan.api.engine;
 
+import dev.kaptan.api.model.builtin.BetaKind;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.ReleaseApi;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,8 +16,9 @@ import java.util.function.Predicate;
  *
  * @param enabled selects among the kinds of the release. The server still keeps its own objects of
  *     the others, but they are not discovered, and requests for them fail with 404
+ * @param betas the beta versions to serve in addition
  */
-public record ServedApis(KubernetesRelease release, Predicate<Kind> enabled) {
+public record ServedApis(KubernetesRelease release, Predicate<Kind> enabled, List<BetaKind> betas) {
 
     private static final Set<String> GENERIC_GROUPS =
             Set.of(
@@ -30,9 +34,25 @@ public record ServedApis(KubernetesRelease release, Predicate<Kind> enabled) {
     private static final Set<String> GENERIC_CORE_RESOURCES =
             Set.of("configmaps", "events", "namespaces", "secrets", "serviceaccounts");
 
-    /** Returns all APIs of a release. */
+    public ServedApis {
+        betas = List.copyOf(betas);
+    }
+
+    /** Selects among the stable APIs only. */
+    public ServedApis(KubernetesRelease release, Predicate<Kind> enabled) {
+        this(release, enabled, List.of());
+    }
+
+    /** Returns all stable APIs of a release. */
     public static ServedApis all(KubernetesRelease release) {
         return new ServedApis(release, kind -> true);
+    }
+
+    /**
+     * Returns false for a disabled kind, and for one that only stores its beta version's objects.
+     */
+    boolean serves(Kind kind) {
+        return enabled.test(kind) && ReleaseApi.of(release).servesKind(kind.definition());
     }
 
     public boolean servesPods() {

@@ -106,7 +106,7 @@ final class TestServer implements AutoCloseable {
                 webhooks,
                 usage,
                 extensions,
-                KubernetesRelease.DEFAULT,
+                ServedApis.all(KubernetesRelease.DEFAULT),
                 Plugins.NONE);
     }
 
@@ -120,7 +120,7 @@ final class TestServer implements AutoCloseable {
                 WebhookCaller.NONE,
                 KubeletStatsReader.NONE,
                 AggregationConfig.NONE,
-                KubernetesRelease.DEFAULT,
+                ServedApis.all(KubernetesRelease.DEFAULT),
                 Plugins.NONE);
     }
 
@@ -129,6 +129,10 @@ final class TestServer implements AutoCloseable {
     }
 
     TestServer(KubernetesRelease release, KeyValueStore store) {
+        this(ServedApis.all(release), store);
+    }
+
+    TestServer(ServedApis apis, KeyValueStore store) {
         this(
                 Clock.systemUTC(),
                 store,
@@ -137,7 +141,7 @@ final class TestServer implements AutoCloseable {
                 WebhookCaller.NONE,
                 KubeletStatsReader.NONE,
                 AggregationConfig.NONE,
-                release,
+                apis,
                 Plugins.NONE);
     }
 
@@ -151,7 +155,7 @@ final class TestServer implements AutoCloseable {
                 WebhookCaller.NONE,
                 KubeletStatsReader.NONE,
                 AggregationConfig.NONE,
-                KubernetesRelease.DEFAULT,
+                ServedApis.all(KubernetesRelease.DEFAULT),
                 Plugins.of(plugins));
     }
 
@@ -170,7 +174,7 @@ final class TestServer implements AutoCloseable {
             WebhookCaller webhooks,
             KubeletStatsReader usage,
             AggregationConfig extensions,
-            KubernetesRelease release,
+            ServedApis apis,
             Plugins plugins) {
         this.store = store;
         KeyPair keys = keys();
@@ -187,8 +191,7 @@ final class TestServer implements AutoCloseable {
                                                 "https://kubernetes.default.svc.cluster.local")),
                                 new ApiServerConfig.Backends(
                                         webhooks, usage, TestServer::components, extensions),
-                                new ApiServerConfig.Features(
-                                        ServedApis.all(release), admission, plugins),
+                                new ApiServerConfig.Features(apis, admission, plugins),
                                 clock,
                                 new SynchronizedRandom(42)));
         awaitReadiness();

@@ -97,6 +97,30 @@ public record AdmissionAttributes(
         return with(shown, shownOld, options, effects, listed);
     }
 
+    /**
+     * Returns the request in the stable version if it is for a beta version, whose fields may be in
+     * other places. The objects are then copies, so only validating plugins can use this.
+     */
+    public AdmissionAttributes stable() {
+        ServedResource stable = served.stable();
+        if (stable == served) {
+            return this;
+        }
+        return new AdmissionAttributes(
+                operation,
+                stable,
+                subresource,
+                namespace,
+                name,
+                object == null ? null : stable.convert(object),
+                oldObject == null ? null : stable.convert(oldObject),
+                user,
+                dryRun,
+                options,
+                effects,
+                listed);
+    }
+
     /** Returns a copy that shares nothing mutable, for a call that may outlive the request. */
     public AdmissionAttributes detached(ServedResources resources) {
         return with(

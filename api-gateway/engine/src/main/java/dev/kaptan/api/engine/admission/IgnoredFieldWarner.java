@@ -22,8 +22,9 @@ public final class IgnoredFieldWarner implements ValidatingAdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
-        var kind = AdmissionAttributes.of(request).served().kind();
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view).stable();
+        var kind = request.served().kind();
         var object = request.object();
         if (object == null
                 || !kind.isTyped()

@@ -25,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -145,6 +146,17 @@ public final class ServedResource {
      */
     public @Nullable TypedObject convert(ObjectNode object, String apiVersion) {
         return storedResource.convert(object, apiVersion);
+    }
+
+    /** Returns the stable version if this is a beta version, otherwise this one. */
+    public ServedResource stable() {
+        Kind stable = kind.strategy().stableKind();
+        return stable == null ? this : new ServedResource(stable, storedResource);
+    }
+
+    /** Converts an object of any served version to this one. */
+    public ObjectNode convert(ObjectNode object) {
+        return Objects.requireNonNull(convert(object, kind.apiVersion())).object();
     }
 
     private byte[] servedJson(Entry entry) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,21 @@ final class KindIndexReader {
                         .read(JsonNodeFactory.instance.objectNode().put("$ref", definition)),
                 definition,
                 strategy(json, release));
+    }
+
+    /** Reads a beta version from the declaration of its stable kind. */
+    static Kind read(JsonNode json, KubernetesRelease release, BetaKind beta, Kind stable) {
+        var declaration =
+                ((ObjectNode) json)
+                        .deepCopy()
+                        .put("version", beta.version())
+                        .put("definition", BetaSchemas.name(stable.definition(), beta.version()));
+        return read(declaration, release)
+                .with(
+                        new BetaStrategy(
+                                stable,
+                                new BetaConversion(beta.group(), beta.version()),
+                                beta.deprecationWarning(stable.kind(), release)));
     }
 
     /** Creates the strategy from the declaration's {@code immutable} or {@code strategy} field. */

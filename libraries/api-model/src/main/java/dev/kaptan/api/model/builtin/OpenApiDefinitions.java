@@ -52,6 +52,9 @@ public final class OpenApiDefinitions {
     }
 
     private static ObjectNode definition(KubernetesRelease release, String name) {
+        if (BetaSchemas.isBeta(name)) {
+            return new BetaSchemas(name, stable -> definition(release, stable)).definition();
+        }
         var definition = (ObjectNode) Json.parse(resource("definitions/" + name + ".json"));
         ReleaseApi.of(release).restrict(name, definition);
         return definition;
@@ -62,7 +65,9 @@ public final class OpenApiDefinitions {
      * number.
      */
     public static ObjectNode message(String name) {
-        return (ObjectNode) Json.parse(resource("messages/" + name + ".json"));
+        return BetaSchemas.isBeta(name)
+                ? new BetaSchemas(name, OpenApiDefinitions::message).message()
+                : (ObjectNode) Json.parse(resource("messages/" + name + ".json"));
     }
 
     static byte[] resource(String path) {

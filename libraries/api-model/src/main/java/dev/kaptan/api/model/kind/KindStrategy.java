@@ -169,6 +169,14 @@ public interface KindStrategy {
         return null;
     }
 
+    /**
+     * Returns the stable kind if this is a beta version of it, otherwise null. Objects are then
+     * converted to that kind, whose strategy prepares and validates them.
+     */
+    default @Nullable Kind stableKind() {
+        return null;
+    }
+
     /** Returns whether finalizers must be standard or domain-qualified names. */
     default boolean requiresQualifiedFinalizers() {
         return true;

@@ -37,7 +37,7 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest view) {
-        var request = AdmissionAttributes.of(view);
+        var request = AdmissionAttributes.of(view).stable();
         var kind = request.served().kind();
         if (!kind.group().equals(GROUP)
                 || request.object() == null

@@ -34,6 +34,7 @@ public final class DeviceTaintTimeDefaulter implements MutatingAdmissionPlugin {
         if (request.isFor(GROUP, "resourceslices")) {
             for (ObjectNode device : Json.objectsAt(object, "spec", "devices")) {
                 Json.objectsAt(device, "taints").forEach(this::setIfAbsent);
+                Json.objectsAt(device, "basic", "taints").forEach(this::setIfAbsent); // v1beta1
             }
         } else if (request.isFor(GROUP, "devicetaintrules")
                 && Json.at(object, "spec", "taint") instanceof ObjectNode taint) {

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
@@ -51,6 +52,10 @@ public final class MutatingPolicyAdmission
         var request = AdmissionAttributes.of(view);
         if (request.object() == null
                 || AdmissionPolicySource.isExempt(request)
+                || !registry.current()
+                        .kinds()
+                        .release()
+                        .enables(FeatureGate.MUTATING_ADMISSION_POLICY)
                 || !serving.getAsBoolean()) {
             return;
         }

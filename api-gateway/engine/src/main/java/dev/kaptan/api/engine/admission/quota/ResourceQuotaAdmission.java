@@ -41,7 +41,7 @@ public final class ResourceQuotaAdmission implements ValidatingAdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest view) {
-        var request = AdmissionAttributes.of(view);
+        var request = AdmissionAttributes.of(view).stable();
         if (!isCounted(request)) {
             return;
         }

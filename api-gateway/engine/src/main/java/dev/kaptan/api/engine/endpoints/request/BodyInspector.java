@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.endpoints.request;
 
+import dev.kaptan.api.model.builtin.BetaKind;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
@@ -56,7 +57,11 @@ public final class BodyInspector {
         var kind =
                 BuiltInKinds.kinds()
                         .byResource(info.apiGroup(), info.apiVersion(), info.resource());
-        boolean own = info.subresource().isEmpty() || info.subresource().equals("status");
-        return kind == null || !own || !kind.isTyped() ? null : kind.schema().definition();
+        if (!info.subresource().isEmpty() && !info.subresource().equals("status")) {
+            return null;
+        }
+        return kind == null
+                ? BetaKind.definition(info.apiGroup(), info.apiVersion(), info.resource())
+                : kind.definition();
     }
 }

@@ -45,10 +45,24 @@ public final class LocalApiServices {
 
     private static final Map<String, Integer> VERSION_PRIORITIES =
             Map.of(
-                    "v1.", 1,
-                    "v2.autoscaling", 30,
-                    "v1.resource.k8s.io", 21,
-                    "v1.flowcontrol.apiserver.k8s.io", 21);
+                    "v1.",
+                    1,
+                    "v2.autoscaling",
+                    30,
+                    "v1.resource.k8s.io",
+                    21,
+                    "v1beta1.admissionregistration.k8s.io",
+                    12,
+                    "v1beta1.certificates.k8s.io",
+                    9,
+                    "v1beta1.networking.k8s.io",
+                    9,
+                    "v1beta1.resource.k8s.io",
+                    9,
+                    "v1beta1.storage.k8s.io",
+                    9,
+                    "v1.flowcontrol.apiserver.k8s.io",
+                    21);
 
     private static final int DEFAULT_VERSION_PRIORITY = 15;
     private static final int CRD_GROUP_PRIORITY = 1_000;

@@ -79,7 +79,7 @@ public final class CrdController implements AutoCloseable {
         this.crds = crds;
         this.registry = registry;
         this.writer = writer;
-        this.served = new CrdKindCache(factory);
+        this.served = new CrdKindCache(factory, registry.current().kinds());
         this.cleanup = cleanup;
         this.clock = clock;
         this.syncLoop =

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.Kinds;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,9 +45,11 @@ final class CrdKindCache {
     }
 
     private final CrdKindFactory factory;
+    private final Kinds builtIn;
     private Map<String, CompiledCrd> compiled = Map.of();
 
-    CrdKindCache(CrdKindFactory factory) {
+    CrdKindCache(CrdKindFactory factory, Kinds builtIn) {
+        this.builtIn = builtIn;
         this.factory = factory;
     }
 
@@ -76,8 +78,8 @@ final class CrdKindCache {
      * Adds the kind to {@code taken}. Returns false if it is already there or its group version is
      * built in, which upstream does not serve from CRDs either.
      */
-    private static boolean isFree(Kind kind, Set<List<String>> taken) {
-        return !BuiltInKinds.kinds().versions(kind.group()).contains(kind.version())
+    private boolean isFree(Kind kind, Set<List<String>> taken) {
+        return builtIn.resources(kind.group(), kind.version()).stream().noneMatch(Kind::isTyped)
                 && taken.add(List.of(kind.group(), kind.version(), kind.kind()));
     }
 

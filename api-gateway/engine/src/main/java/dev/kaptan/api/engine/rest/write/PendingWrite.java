@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.rest.write;
 
 import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
+import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
@@ -37,6 +38,20 @@ record PendingWrite(
     PendingWrite named(String name) {
         return new PendingWrite(
                 target.named(name), writeScope, view, object, old, recorded, effects);
+    }
+
+    /** Returns the same write in another API version, with copies of the objects. */
+    PendingWrite in(ServedResource version) {
+        return new PendingWrite(
+                target.in(version),
+                writeScope,
+                view,
+                version.convert(object),
+                old == null
+                        ? null
+                        : new StoredObject(version.convert(old.object()), old.revision()),
+                recorded,
+                effects);
     }
 
     AdmissionAttributes admission() {

@@ -88,13 +88,7 @@ final class WriteSteps {
             OwnerReferenceDeduplicator.drop(pendingWrite);
             ManagedFieldsRecorder.update(pendingWrite, clock);
             pendingWrite.view().mutate(admission, pendingWrite.admission());
-            PendingWrite prepared = prepare(pendingWrite);
-            prepared.kind()
-                    .strategy()
-                    .recordTimes(prepared.object(), prepared.oldObject(), clock.instant());
-            allocate(prepared);
-            prepared.kind().normalizeEmptyFields(prepared.object());
-            validate(prepared);
+            PendingWrite prepared = completeAsStable(pendingWrite);
             pendingWrite.view().validate(admission, prepared.admission());
             if (prepared.writeScope() == WriteScope.MAIN) {
                 prepared.kind().strategy().canonicalize(prepared.object());
@@ -107,6 +101,29 @@ final class WriteSteps {
         } catch (ApiException e) {
             throw e.afterWarnings(pendingWrite.effects().warnings());
         }
+    }
+
+    /** A beta version is completed as the stable one, which acts as upstream's internal version. */
+    private PendingWrite completeAsStable(PendingWrite pendingWrite) {
+        ServedResource requested = pendingWrite.target().resource();
+        if (requested.stable() == requested) {
+            return complete(pendingWrite);
+        }
+        PendingWrite stable = complete(pendingWrite.in(requested.stable()));
+        pendingWrite.object().removeAll().setAll(requested.convert(stable.object()));
+        return pendingWrite.named(stable.target().name());
+    }
+
+    /** Runs the steps between mutating and validating admission. */
+    private PendingWrite complete(PendingWrite pendingWrite) {
+        PendingWrite prepared = prepare(pendingWrite);
+        prepared.kind()
+                .strategy()
+                .recordTimes(prepared.object(), prepared.oldObject(), clock.instant());
+        allocate(prepared);
+        prepared.kind().normalizeEmptyFields(prepared.object());
+        validate(prepared);
+        return prepared;
     }
 
     private static ConditionalWriteResult write(PendingWrite pendingWrite) {

@@ -83,6 +83,12 @@ public record WriteTarget(
                 resource, subresource, namespace, other, user, manager, dryRun, options);
     }
 
+    /** Returns the same target in another API version. */
+    WriteTarget in(ServedResource version) {
+        return new WriteTarget(
+                version, subresource, namespace, name, user, manager, dryRun, options);
+    }
+
     /** Returns the same target for a write through a subresource. */
     public WriteTarget withSubresource(String name) {
         return new WriteTarget(
