@@ -24,14 +24,18 @@ record ContainerProbe(EngineDirectoryLayout files) {
             "linux":{"cgroupsPath":"/%s/probe","namespaces":[{"type":"pid"},{"type":"ipc"},{"type":"uts"},{"type":"mount"},{"type":"network"}]}}
             """;
 
-    /** The container never runs its program. It would keep a pipe open, so its output is a file. */
+    /**
+     * The container never runs its program. It would keep a pipe open, so its output is a file. With
+     * {@code --force}, runc sleeps for 100 ms.
+     */
     private static final String SCRIPT =
             """
             runc() { "$0" --root "$bundle/state" "$@"; }
             bundle=$1
-            runc delete --force probe 2>/dev/null
-            runc create --bundle "$bundle" probe </dev/null >"$bundle/log" 2>&1 || { cat "$bundle/log"; exit 1; }
-            runc delete --force probe || true
+            [ ! -d "$bundle/state" ] || runc delete --force probe 2>/dev/null
+            runc create --bundle "$bundle" --pid-file "$bundle/pid" probe </dev/null >"$bundle/log" 2>&1 || { cat "$bundle/log"; exit 1; }
+            kill -9 "$(cat "$bundle/pid")"
+            runc delete probe || runc delete --force probe || true
             """;
 
     /**
