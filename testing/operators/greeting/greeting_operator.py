@@ -2,7 +2,7 @@
 """A small operator for trying `kaptan explore`. It is correct unless its argument names a bug.
 
 For each Greeting it keeps a ConfigMap with the text, a Secret with a random password, a farewell
-if the spec asks for one, and an entry in the namespace `default`, which a finalizer removes.
+and a server if the spec asks for them, and an entry in the namespace `default`, which a finalizer removes.
 It needs only Python's standard library, and starts in a tenth of the time of a JVM.
 """
 import base64
@@ -17,6 +17,8 @@ import sys
 import tempfile
 import threading
 import time
+import traceback
+import urllib.parse
 
 BUGS = {
     # The bugs that need a fault, as in the JUnit tests of exploration.
@@ -28,14 +30,19 @@ BUGS = {
     "ignored-conflict": "ignores a conflict when it labels the Greeting",
     "already-exists-is-fatal": "mistakes its own ConfigMap for someone else's",
     "two-writes-one-check": "takes the first of two objects as proof that both exist",
+    "new-password-after-error": "replaces a Secret whose creation may have failed",
+    "trusts-an-old-cache": "deletes the Secret by its name if the cached Greeting is being deleted",
+    "needs-to-see-termination": "deletes the claim of a server's Pod only if it has seen that terminate",
     # One for each further property.
+    "ignores-tolerations": "does not pass the server's tolerations on to its Pods",
+    "waits-for-ready-pods": "does not update a server whose Pods are not ready",
     "misses-an-edit": "marks the newest generation as done, rather than the one that it has read",
     "keeps-the-farewell": "does not remove the farewell when the spec no longer asks for it",
     "unwatched-children": "does not watch its ConfigMaps and Secrets",
     "write-loop": "writes its status again and again",
     "new-password-on-restart": "keeps in memory whether it has made a password",
     "no-owner": "does not make the Greeting the owner of its Secret",
-    "lists-pods": "lists Pods, which its role does not allow",
+    "lists-services": "lists Services, which its role does not allow",
     "every-fourth-life": "sometimes leaves out the Secret; counts its starts in the file $GREETING_LIVES",
     "flood": "writes large objects without end",
 }
@@ -44,6 +51,7 @@ if BUG is not None and BUG not in BUGS:
     sys.exit("the bugs are:\n" + "\n".join(f"  {name}: {what}" for name, what in BUGS.items()))
 
 GREETINGS, MAPS, SECRETS = "greetings", "configmaps", "secrets"
+SETS, PODS, CLAIMS = "statefulsets", "pods", "persistentvolumeclaims"
 FINALIZER = "example.com/cleanup"
 UNLUCKY = False
 if BUG == "every-fourth-life":
@@ -52,8 +60,8 @@ if BUG == "every-fourth-life":
         UNLUCKY = lives.tell() % 4 == 0
 
 work = queue.Queue()
-caches = {GREETINGS: {}, MAPS: {}, SECRETS: {}}
-passwords_made = set()
+caches = {}
+passwords_made, passwords_tried, seen_terminating = set(), set(), set()
 
 
 class ApiError(Exception):
@@ -63,23 +71,31 @@ class ApiError(Exception):
 
 
 def read_kubeconfig():
+    """Returns the server's URL, and a TLS context unless that is plain HTTP, as in JUnit."""
     with open(os.environ["KUBECONFIG"]) as file:
-        fields = dict(re.findall(r"([\w-]+): (\S+)", file.read()))
+        fields = dict(re.findall(r'(server|[\w-]+-data): "?([^\s"]+)', file.read()))
+    server = urllib.parse.urlsplit(fields["server"])
+    if server.scheme == "http":
+        return server, None
     tls = ssl.create_default_context(cadata=base64.b64decode(fields["certificate-authority-data"]).decode())
     with tempfile.NamedTemporaryFile() as identity:
         identity.write(base64.b64decode(fields["client-certificate-data"]))
         identity.write(base64.b64decode(fields["client-key-data"]))
         identity.flush()
         tls.load_cert_chain(identity.name)
-    return fields["server"].removeprefix("https://"), tls
+    return server, tls
+
+
+def connect():
+    return http.client.HTTPSConnection(SERVER.netloc, context=TLS) if TLS else http.client.HTTPConnection(SERVER.netloc)
 
 
 SERVER, TLS = read_kubeconfig()
-connection = http.client.HTTPSConnection(SERVER, context=TLS)
+connection = connect()
 
 
 def path(resource, namespace=None, name=None):
-    root = "/apis/example.com/v1" if resource == GREETINGS else "/api/v1"
+    root = SERVER.path + {GREETINGS: "/apis/example.com/v1", SETS: "/apis/apps/v1"}.get(resource, "/api/v1")
     return root + (f"/namespaces/{namespace}" if namespace else "") + f"/{resource}" + (f"/{name}" if name else "")
 
 
@@ -100,23 +116,53 @@ def call(method, url, body=None):
     return result
 
 
+def key_of(item):
+    return item["metadata"]["namespace"], item["metadata"]["name"]
+
+
+def handle(resource, item, deleted):
+    key = key_of(item)
+    if deleted:
+        caches[resource].pop(key, None)
+    else:
+        caches[resource][key] = item
+    if resource == PODS and "deletionTimestamp" in item["metadata"]:
+        seen_terminating.add(key)
+    owner = item["metadata"].get("labels", {}).get("greeting")
+    if resource == GREETINGS:
+        work.put((key, deleted))
+    elif owner and BUG not in ("unwatched-children", "stale-cache"):
+        work.put((tuple(owner.split(".")), False))
+
+
+def inform(resource):
+    """Lists and watches as client-go does: first from any replica's cache, and again if the watch ends."""
+    query = "?resourceVersion=0"
+    try:
+        while True:
+            stream = connect()
+            stream.request("GET", path(resource) + query)
+            listed = json.load(stream.getresponse())
+            keys = {key_of(item) for item in listed["items"]}
+            for key, item in list(caches[resource].items()):
+                if key not in keys:
+                    handle(resource, item, True)
+            for item in listed["items"]:
+                handle(resource, item, False)
+            stream.request("GET", path(resource) + "?watch=true&resourceVersion=" + listed["metadata"]["resourceVersion"])
+            for event in map(json.loads, stream.getresponse()):
+                if event["type"] != "ERROR":
+                    handle(resource, event["object"], event["type"] == "DELETED")
+            query = ""
+    finally:
+        traceback.print_exc()
+        os._exit(1)
+
+
 def watch(resource):
-    stream = http.client.HTTPSConnection(SERVER, context=TLS)
-    stream.request("GET", path(resource) + "?watch=true")
-    for line in stream.getresponse():
-        event = json.loads(line)
-        metadata = event["object"]["metadata"]
-        key = (metadata["namespace"], metadata["name"])
-        if event["type"] == "DELETED":
-            caches[resource].pop(key, None)
-        else:
-            caches[resource][key] = event["object"]
-        owner = metadata.get("labels", {}).get("greeting")
-        if resource == GREETINGS:
-            work.put((key, event["type"] == "DELETED"))
-        elif owner and BUG not in ("unwatched-children", "stale-cache"):
-            work.put((tuple(owner.split(".")), False))
-    os._exit(1)
+    if resource not in caches:
+        caches[resource] = {}
+        threading.Thread(target=inform, args=[resource], daemon=True).start()
 
 
 def child(greeting, name, data, namespace=None, owned=True):
@@ -141,13 +187,46 @@ def ensure(desired):
 
 def ensure_password(greeting, namespace, name):
     exists = call("GET", path(SECRETS, namespace, name)) is not None
-    if BUG == "new-password-on-restart" and exists and name not in passwords_made:
+    if exists and name not in passwords_made and (BUG == "new-password-on-restart" or name in passwords_tried):
         call("DELETE", path(SECRETS, namespace, name))
         exists = False
     if not exists and not UNLUCKY:
+        if BUG == "new-password-after-error":
+            passwords_tried.add(name)
         password = base64.b64encode(secrets.token_bytes(12)).decode()
         call("POST", path(SECRETS, namespace), child(greeting, name, {"password": password}, owned=BUG != "no-owner"))
     passwords_made.add(name)
+
+
+def ensure_server(greeting, namespace, name):
+    """Keeps a StatefulSet, and deletes the claims of the Pods that it no longer has."""
+    watch(SETS)
+    watch(PODS)
+    server = greeting["spec"]["server"]
+    metadata = child(greeting, name, None)["metadata"]
+    pod = {"containers": [{"name": "server", "image": server["image"]}], "nodeSelector": server.get("nodeSelector"),
+           "tolerations": None if BUG == "ignores-tolerations" else server.get("tolerations")}
+    claim = {"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
+    spec = {"replicas": server["replicas"], "podManagementPolicy": "Parallel", "selector": {"matchLabels": metadata["labels"]},
+            "template": {"metadata": {"labels": metadata["labels"]}, "spec": pod}, "volumeClaimTemplates": [claim]}
+
+    def chosen(of):
+        template = of["template"]["spec"]
+        return of["replicas"], template["containers"][0]["image"], template.get("nodeSelector"), template.get("tolerations")
+
+    current = call("GET", path(SETS, namespace, name))
+    if current is None:
+        call("POST", path(SETS, namespace), {"metadata": metadata, "spec": spec})
+    elif BUG == "waits-for-ready-pods" and current["status"].get("readyReplicas") != current["spec"]["replicas"]:
+        return
+    elif chosen(current["spec"]) != chosen(spec):
+        call("PUT", path(SETS, namespace, name), {**current, "spec": spec})
+    for each in call("GET", path(CLAIMS, namespace) + f"?labelSelector=greeting%3D{namespace}.{name}")["items"]:
+        pod_name = each["metadata"]["name"].removeprefix("data-")
+        if int(pod_name.rpartition("-")[2]) < server["replicas"] or "deletionTimestamp" in each["metadata"]:
+            continue
+        if (namespace, pod_name) in seen_terminating if BUG == "needs-to-see-termination" else not call("GET", path(PODS, namespace, pod_name)):
+            call("DELETE", path(CLAIMS, namespace, each["metadata"]["name"]))
 
 
 def set_status(greeting, text):
@@ -188,6 +267,10 @@ def ensure_children(greeting, namespace, name):
         ensure(child(greeting, f"{name}-farewell", {"letter": f"Goodbye {spec['name']}!"}))
     elif BUG != "keeps-the-farewell" and call("GET", path(MAPS, namespace, f"{name}-farewell")):
         call("DELETE", path(MAPS, namespace, f"{name}-farewell"))
+    if "server" in spec:
+        ensure_server(greeting, namespace, name)
+    elif SETS in caches and (namespace, name) in caches[SETS]:
+        call("DELETE", path(SETS, namespace, name))
 
 
 def first_sync(greeting, namespace, name):
@@ -211,6 +294,8 @@ def first_sync(greeting, namespace, name):
 def reconcile(namespace, name, deleted):
     if deleted and BUG == "cleanup-on-event":
         return remove_entry(namespace, name)
+    if BUG == "trusts-an-old-cache" and "deletionTimestamp" in caches[GREETINGS].get((namespace, name), {}).get("metadata", {}):
+        call("DELETE", path(SECRETS, namespace, name))
     greeting = call("GET", path(GREETINGS, namespace, name))
     if greeting is None:
         return
@@ -236,8 +321,8 @@ def reconcile(namespace, name, deleted):
             return set_status(greeting, "lost")
     while BUG == "flood":
         ensure(child(greeting, name, {"letter": secrets.token_hex(400_000)}))
-    if BUG == "lists-pods":
-        call("GET", path("pods", namespace))
+    if BUG == "lists-services":
+        call("GET", path("services", namespace))
     ensure_children(greeting, namespace, name)
     if BUG == "misses-an-edit":
         greeting = call("GET", path(GREETINGS, namespace, name))
@@ -246,8 +331,8 @@ def reconcile(namespace, name, deleted):
         threading.Timer(0.05, work.put, [((namespace, name), False)]).start()
 
 
-for watched in caches:
-    threading.Thread(target=watch, args=[watched], daemon=True).start()
+for watched in (MAPS, SECRETS, GREETINGS):
+    watch(watched)
 while True:
     item = work.get()
     try:

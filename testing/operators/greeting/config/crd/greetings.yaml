@@ -21,6 +21,16 @@ spec:
               properties:
                 name: {type: string}
                 farewell: {type: boolean}
+                server:
+                  type: object
+                  required: [replicas, image]
+                  properties:
+                    replicas: {type: integer}
+                    image: {type: string}
+                    nodeSelector: {type: object, additionalProperties: {type: string}}
+                    tolerations:
+                      type: array
+                      items: {type: object, properties: {key: {type: string}, operator: {type: string}}}
             status:
               type: object
               properties:

@@ -2,20 +2,20 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.exploration.OperatorExploration;
+import dev.kaptan.exploration.judge.RunSettings;
+import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.process.OperatorProgram;
-import dev.kaptan.exploration.property.CheckResult;
 import dev.kaptan.exploration.property.CheckSelection;
-import dev.kaptan.exploration.property.Property;
 import dev.kaptan.exploration.report.Baseline;
-import dev.kaptan.exploration.report.ExplorationReport;
 import dev.kaptan.exploration.report.HtmlReport;
 import dev.kaptan.exploration.report.JunitXmlReport;
 import dev.kaptan.exploration.report.TextReport;
-import dev.kaptan.exploration.run.RunSettings;
 import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.MonotonicClock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +31,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Finds bugs in an operator that is any program. */
@@ -50,14 +54,16 @@ import java.util.stream.Collectors;
                     + " be explored."
         },
         footer = {
-            "  kaptan explore --crds config/crd --apply config/samples -- ./bin/manager",
+            "  kaptan explore --crds config/crd --apply config/samples --deployment config/manager"
+                    + " -- ./bin/manager",
             "  kaptan explore --crds crds.yaml --rbac rbac.yaml --test ./e2e.sh -- java -jar"
                     + " operator.jar"
         })
 final class ExploreCommand implements Callable<Integer> {
 
     private static final int FINDINGS = 2;
-    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_DEFAULT_JOBS = 8;
     private static final Path POD_TOKEN =
             Path.of("/var/run/secrets/kubernetes.io/serviceaccount/token");
     private static final String REPLAY = "--replay";
@@ -68,7 +74,8 @@ final class ExploreCommand implements Callable<Integer> {
             paramLabel = "COMMAND",
             description =
                     "The operator, after --. It gets KUBECONFIG; {kubeconfig} stands for that file,"
-                            + " and {certs} for the folder of its webhook certificate")
+                        + " {certs} for the folder of its webhook certificate, and {args} for the"
+                        + " arguments of its Deployment")
     private List<String> command = new ArrayList<>();
 
     @Option(
@@ -84,6 +91,21 @@ final class ExploreCommand implements Callable<Integer> {
             arity = "1..*",
             description = "Samples that the scenarios create, edit and delete")
     private List<Path> samples = new ArrayList<>();
+
+    @Option(
+            names = "--then",
+            paramLabel = "PATH",
+            description = "Later versions of the samples; repeat it for a sequence of edits")
+    private List<Path> sequence = new ArrayList<>();
+
+    @Option(
+            names = "--deployment",
+            paramLabel = "PATH",
+            arity = "1..*",
+            description =
+                    "The operator's Deployment, from which it gets arguments, variables, a"
+                            + " namespace and a Pod")
+    private List<Path> deployment = new ArrayList<>();
 
     @Option(
             names = "--setup",
@@ -135,8 +157,8 @@ final class ExploreCommand implements Callable<Integer> {
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
             description =
-                    "Namespace of the operator, and of objects without one (default: the first"
-                            + " sample's, or explore)")
+                    "Namespace of the operator, and of objects without one (default: the"
+                            + " Deployment's, the first sample's, or explore)")
     private @Nullable String namespace;
 
     @Option(
@@ -144,8 +166,8 @@ final class ExploreCommand implements Callable<Integer> {
             paramLabel = "PROPERTY",
             split = ",",
             description =
-                    "Check only these of idle, cleans-up, level-triggered, heals, sees-every-edit,"
-                            + " survives-faults, deterministic, permissions")
+                    "Check only these of idle, cleans-up, level-triggered, uses-fields, heals,"
+                        + " recovers, sees-every-edit, survives-faults, deterministic, permissions")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -170,8 +192,20 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--edits",
             paramLabel = "N",
-            description = "Most edits of the samples (default ${DEFAULT-VALUE})")
+            description = "Most generated edits of the samples (default ${DEFAULT-VALUE})")
     private int edits = 6;
+
+    @Option(
+            names = "--time",
+            paramLabel = "DURATION",
+            description = "Stop after this long, and report the results so far")
+    private @Nullable String time;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Most runs at once (default: twice the CPUs, up to 8; 1 with --test)")
+    private @Nullable Integer jobs;
 
     @Option(
             names = "--ignore",
@@ -186,6 +220,14 @@ final class ExploreCommand implements Callable<Integer> {
                     "Longest pause of the operator, such as a retry delay (default"
                             + " ${DEFAULT-VALUE})")
     private String timeout = "10s";
+
+    @Option(
+            names = "--requeue-delay",
+            paramLabel = "DURATION",
+            description =
+                    "Longest wait for a periodic sync, if a restart repairs a wrong state (default"
+                            + " ${DEFAULT-VALUE})")
+    private String requeueDelay = "1m";
 
     @Option(
             names = "--quiet-period",
@@ -235,10 +277,31 @@ final class ExploreCommand implements Callable<Integer> {
                             + " might use instead of KUBECONFIG")
     private boolean inPod;
 
-    private long reportedAt = System.nanoTime();
-
+    /** On a signal, the JVM waits until the reports have the results so far. */
     @Override
     public Integer call() throws IOException {
+        var interrupted = new AtomicBoolean();
+        var ended = new CompletableFuture<Boolean>();
+        var hook =
+                new Thread(() -> {
+                    interrupted.set(true);
+                    ended.completeOnTimeout(false, REPORT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                            .join();
+                });
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            return explore(interrupted::get);
+        } finally {
+            ended.complete(true);
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException shuttingDown) {
+                // The hook is running.
+            }
+        }
+    }
+
+    private int explore(BooleanSupplier interrupted) throws IOException {
         var exploration = exploration();
         var accepted =
                 baseline == null || updateBaseline
@@ -251,15 +314,23 @@ final class ExploreCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         out.println("Exploring " + shellWords(command) + ", first without faults");
         out.flush();
-        var report = exploration.run(this::showProgress, accepted, this::replayCommand);
-        out.println(TextReport.render(report) + "\nReport: " + page);
-        out.flush();
+        var progress =
+                new ExploreProgress(
+                        out, spec.commandLine().getErr(), accepted, new MonotonicClock());
+        var report = exploration.run(progress, interrupted, accepted, this::replayCommand);
         write(page, HtmlReport.render(report));
         write(xml, JunitXmlReport.render(report));
-        if (updateBaseline && baseline != null) {
+        out.println(TextReport.render(report) + "\nReport: " + page);
+        out.flush();
+        if (updateBaseline
+                && baseline != null
+                && report.conclusive()
+                && !interrupted.getAsBoolean()) {
             write(baseline, Baseline.render(report.results()));
+        } else if (!report.findings().isEmpty()) {
+            return FINDINGS;
         }
-        return updateBaseline || report.findings().isEmpty() ? 0 : FINDINGS;
+        return report.conclusive() ? 0 : 1;
     }
 
     /** Replaces half a surrogate pair, in which a shortened value may end. */
@@ -271,56 +342,72 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private OperatorExploration exploration() throws IOException {
-        if (samples.isEmpty() && test == null) {
+
+        if (updateBaseline
+                && (baseline == null || replay != null || time != null || !only.isEmpty())) {
             throw new IllegalArgumentException(
-                    "there is nothing to explore: give samples with --apply, or a command with"
-                            + " --test");
-        }
-        if (updateBaseline && (baseline == null || replay != null || !only.isEmpty())) {
-            throw new IllegalArgumentException(
-                    "--update-baseline needs --baseline FILE, and all checks: leave out --replay"
-                            + " and --only");
+                    "--update-baseline needs --baseline FILE, and all checks: leave out --replay,"
+                            + " --only and --time");
         }
         if (!inPod && Files.isReadable(POD_TOKEN)) {
             throw new IllegalArgumentException(
                     "the operator could reach the cluster that runs this Pod; set"
                             + " automountServiceAccountToken: false, or pass --in-pod");
         }
-        var properties = EnumSet.allOf(Property.class);
-        if (!only.isEmpty()) {
-            var wanted = only.stream().map(Property::of).toList();
-            wanted.forEach(this::requireCheckable);
-            properties.removeIf(each -> each != Property.DETERMINISTIC && !wanted.contains(each));
-        }
-        skipped.stream().map(Property::of).forEach(properties::remove);
+        var properties = CheckSelection.properties(only, skipped, test != null, !rbac.isEmpty());
+        // A test may use a database or a port of this host.
+        int defaultJobs =
+                test != null
+                        ? 1
+                        : Math.min(
+                                2 * Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_JOBS);
         return new OperatorExploration(
                 new OperatorProgram(
                         command,
                         test,
                         GoDuration.parseNonNegative(testTimeout),
                         webhookPort,
-                        certificateDirectory),
-                OperatorManifests.read(
-                        new OperatorManifests.Sources(
-                                crds, setup, samples, rbac, webhooks, namespace)),
+                        certificateDirectory,
+                        Objects.requireNonNullElse(jobs, defaultJobs)),
+                manifests(),
                 new OperatorExploration.ClusterOptions(
                         KubernetesRelease.parse(version), nodes, disabled),
                 new RunSettings(
                         GoDuration.parseNonNegative(quietPeriod),
                         GoDuration.parseNonNegative(timeout),
+                        GoDuration.parseNonNegative(requeueDelay),
                         ignoredFields()),
-                new CheckSelection(properties, replay, budget, edits));
+                new CheckSelection(
+                        properties,
+                        replay,
+                        budget,
+                        edits,
+                        time == null ? null : GoDuration.parseNonNegative(time)));
     }
 
-    private void requireCheckable(Property property) {
-        if (property == Property.PERMISSIONS && rbac.isEmpty()) {
-            throw new IllegalArgumentException("checking permissions needs --rbac");
+    private OperatorManifests manifests() throws IOException {
+        var later = new ArrayList<List<Manifest>>();
+        for (var each : sequence) {
+            later.add(read("--then", List.of(each)));
         }
-        if (test != null && property.needsSamples()) {
-            throw new IllegalArgumentException(
-                    "checking %s needs the generated scenarios, which --test replaces"
-                            .formatted(property.id()));
+        return OperatorManifests.of(
+                new OperatorManifests.Sources(
+                        read("--crds", crds),
+                        ManifestFiles.read(setup),
+                        read("--apply", samples),
+                        later,
+                        read("--rbac", rbac),
+                        read("--webhooks", webhooks),
+                        read("--deployment", deployment),
+                        namespace));
+    }
+
+    private static List<Manifest> read(String option, List<Path> paths) throws IOException {
+        var found = ManifestFiles.read(paths);
+        if (found.isEmpty() && !paths.isEmpty()) {
+            throw new IllegalArgumentException(option + " has no objects");
         }
+        return found;
     }
 
     private Map<String, List<String>> ignoredFields() {
@@ -336,27 +423,19 @@ final class ExploreCommand implements Callable<Integer> {
         return paths;
     }
 
-    private void showProgress(Property property, List<CheckResult> done, int total) {
-        boolean finished = done.size() == total;
-        if (finished || System.nanoTime() - reportedAt > PROGRESS_INTERVAL.toNanos()) {
-            reportedAt = System.nanoTime();
-            var out = finished ? spec.commandLine().getOut() : spec.commandLine().getErr();
-            out.printf(
-                    "  %-17s%s%n",
-                    property.title(),
-                    finished
-                            ? ExplorationReport.counts(done)
-                            : done.size() + " of " + total + " ...");
-            out.flush();
-        }
-    }
-
     /** Returns this command line for one check. */
     private String replayCommand(String check) {
         var words = new ArrayList<>(List.of("kaptan", spec.name()));
         for (var option :
                 new LinkedHashSet<>(spec.commandLine().getParseResult().matchedOptions())) {
-            if (!Set.of(REPLAY, "--only", "--skip", "--budget", "--baseline", "--update-baseline")
+            if (!Set.of(
+                            REPLAY,
+                            "--only",
+                            "--skip",
+                            "--budget",
+                            "--time",
+                            "--baseline",
+                            "--update-baseline")
                     .contains(option.longestName())) {
                 if (option.typeInfo().isBoolean()) {
                     words.add(option.longestName());

@@ -50,12 +50,14 @@ class ExploreIT {
                         List.of(
                                 "explore",
                                 "--crds=" + PROJECT + "/config/crd",
-                                "--apply=" + PROJECT + "/config/samples",
                                 "--rbac=" + PROJECT + "/config/rbac",
                                 "--report-dir=" + work,
                                 "--timeout=2s",
+                                "--requeue-delay=0s",
                                 "--quiet-period=100ms"));
-        words.addAll(List.of(options.split(" +(?=--)", -1)));
+        var all = options.contains("--apply") ? options : options + " --apply=CONFIG/samples";
+        all += all.contains("--jobs") ? "" : " --jobs=2"; // the tests are concurrent too
+        words.addAll(List.of(all.replace("CONFIG", PROJECT + "/config").split(" +(?=--)", -1)));
         words.add("--");
         words.addAll(List.of(operator));
         return words;
@@ -83,10 +85,11 @@ class ExploreIT {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theCorrectOperatorHasEveryPropertyAlthoughItWritesADateAndAPassword() throws Exception {
-        var output = launcher("--timeout=3s", OPERATOR).run(TIMEOUT).orThrow();
+        var output = launcher("--timeout=3s --jobs=3", OPERATOR).run(TIMEOUT).orThrow();
 
         assertThat(output)
                 .containsSubsequence(
+                        "Greeting explore/ada: text=done",
                         "Idle when done   2 passed",
                         "Cleans up        2 passed",
                         "Level-triggered  5 passed",
@@ -94,7 +97,7 @@ class ExploreIT {
                         "Sees every edit",
                         "Survives faults",
                         "No findings")
-                .contains("configmaps: list", "Secret explore/ada: data.password");
+                .contains("secrets: delete", "Secret explore/ada: data.password");
         assertThat(junitXml("testcase")).isGreaterThan(60);
         assertThat(junitXml("failure")).isZero();
     }
@@ -121,6 +124,7 @@ class ExploreIT {
                     ignored-conflict         | create:conflict:update:greetings:explore/ada:2             | expected "yes", found nothing
                     already-exists-is-fatal  | create:lost-response:create:configmaps:explore/ada-lock:1  | found "name in use"
                     two-writes-one-check     | create:restart-before:create:secrets:explore/ada:1         | Secret explore/ada: expected 1, found 0
+                    new-password-after-error | create:lost-response:create:secrets:explore/ada:1          | Secret explore/ada: was deleted and created again
                     """)
     @Execution(ExecutionMode.CONCURRENT)
     void aBugThatNeedsAFaultIsBlamedOnIt(String bug, String check, String difference) {
@@ -146,11 +150,15 @@ class ExploreIT {
                     """
                     misses-an-edit          | --only=sees-every-edit --edits=1 --budget=3 | Sees every edit     | + 2: Hello Ada!
                     keeps-the-farewell      | --only=level-triggered                      | Level-triggered     | ada-farewell: expected 0, found 1
-                    unwatched-children      | --only=heals --budget=2                     | Heals               | only a restart of the operator restores it
+                    unwatched-children      | --only=heals --budget=2                     | Heals               | A restart repairs it
                     write-loop              | --only=idle                                 | Idle when done      | patch greetings/status ada changed nothing
                     new-password-on-restart | --only=idle                                 | Idle when done      | create Secret explore/ada
                     no-owner                | --only=cleans-up                            | Cleans up           | Secret explore/ada: expected 0, found 1
-                    lists-pods              | --only=permissions                          | Has its permissions | cannot list resource "pods"
+                    lists-services          | --only=permissions                          | Has its permissions | cannot list resource "services"
+                    trusts-an-old-cache     | --edits=0 --replay=survives-faults:restart-after-recreate:older-state | Survives faults | was deleted and created again
+                    ignores-tolerations     | --apply=CONFIG/server/one.yaml --only=uses-fields | Uses its fields | spec.server.tolerations of Greeting ada has no effect
+                    waits-for-ready-pods    | --apply=CONFIG/server/one.yaml --only=recovers    | Recovers        | StatefulSet explore/ada: spec.template.spec
+                    needs-to-see-termination | --apply=CONFIG/server/two.yaml --then=CONFIG/server/one.yaml --replay=survives-faults:then-1:missed-events:update:statefulsets:explore/ada:1 | Survives faults | PersistentVolumeClaim explore/data-ada-1: expected 0, found 1
                     """)
     @Execution(ExecutionMode.CONCURRENT)
     void eachPropertyFindsItsBugOnce(String bug, String options, String property, String evidence) {
@@ -160,11 +168,123 @@ class ExploreIT {
     }
 
     @Test
+    @Tag("extended")
+    @Execution(ExecutionMode.CONCURRENT)
+    void theCorrectOperatorPassesWithAServerThatIsScaledDown() {
+        assertThat(
+                        explore(
+                                        "--apply=CONFIG/server/two.yaml"
+                                            + " --then=CONFIG/server/one.yaml --edits=2 --budget=12"
+                                            + " --timeout=4s",
+                                        OPERATOR)
+                                .orThrow())
+                .containsPattern("Uses its fields +4 passed")
+                .containsPattern("Recovers +2 ")
+                .contains("No findings");
+    }
+
+    /**
+     * The script runs the operator only if it finds all that a Pod has. It then holds a fixed port,
+     * as a probe does.
+     */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void theOperatorGetsTheSurroundingsOfItsDeployment() throws IOException {
+        var deployment =
+                Files.writeString(
+                        work.resolve("manager.yaml"),
+                        """
+                        apiVersion: apps/v1
+                        kind: Deployment
+                        metadata: {name: greeter, namespace: greeter-system}
+                        spec:
+                          selector: {matchLabels: {app: greeter}}
+                          template:
+                            metadata: {labels: {app: greeter}}
+                            spec:
+                              serviceAccountName: greeter
+                              volumes: [{name: settings, configMap: {name: settings}}]
+                              containers:
+                                - name: manager
+                                  image: greeter
+                                  args: [/etc/greeter/bug, $(POD_NAME)]
+                                  env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+                                  volumeMounts: [{name: settings, mountPath: /etc/greeter}]
+                        ---
+                        {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {bug: no-owner}}
+                        """);
+        var script =
+                """
+                set -e
+                test "$(cat /var/run/secrets/kubernetes.io/serviceaccount/namespace)" = greeter-system
+                test "$(KUBECONFIG=/dev/null kubectl get pod "$2" -o 'jsonpath={.metadata.ownerReferences[0].kind}')" = ReplicaSet
+                exec python3 -c 'import os, socket, sys; probe = socket.create_server(("127.0.0.1", 18081)); probe.set_inheritable(True); os.execv(sys.argv[1], sys.argv[1:])' "$0" "$(cat "$1")"
+                """;
+
+        var tools =
+                System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+        var command =
+                launcher(
+                        "--replay=cleans-up:resource --deployment=" + deployment,
+                        "sh",
+                        "-c",
+                        script,
+                        OPERATOR,
+                        "{args}");
+
+        assertThat(
+                        command.with(Map.of("PATH", System.getenv("PATH") + ":" + tools))
+                                .run(TIMEOUT)
+                                .all())
+                .containsSubsequence(
+                        "Greeting greeter-system/ada: text=done",
+                        "with 2 runs at once",
+                        "1. Cleans up: ",
+                        "Secret greeter-system/ada: expected 0, found 1",
+                        "1 finding in");
+    }
+
+    @Test
+    @Tag("extended")
+    void theResultsSoFarSurviveASignal() throws Exception {
+        var log = work.resolve("log");
+        var process =
+                new ProcessBuilder(
+                                Stream.concat(
+                                                Stream.of(KAPTAN),
+                                                arguments(
+                                                        "--jobs=1 --only=cleans-up,survives-faults"
+                                                                + " --edits=0",
+                                                        OPERATOR,
+                                                        "no-owner")
+                                                        .stream())
+                                        .toList())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+
+            Polling.await("the finding", TIMEOUT)
+                    .until(() -> Files.readString(log).contains("Found by cleans-up:resource"));
+            process.destroy();
+            assertThat(process.waitFor(TIMEOUT)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+
+        assertThat(log)
+                .content()
+                .containsSubsequence(
+                        "checks of survives-faults, because", "1. Cleans up: ", "1 finding in");
+        assertThat(junitXml("failure")).isEqualTo(1);
+    }
+
+    @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
         var result =
                 explore(
-                        "--only=survives-faults --edits=0 --budget=3",
+                        "--only=survives-faults --edits=0 --budget=3 --jobs=1",
                         "env",
                         "GREETING_LIVES=" + work.resolve("lives"),
                         OPERATOR,
@@ -209,7 +329,7 @@ class ExploreIT {
         assertThat(explore(options, OPERATOR, "no-owner").orThrow())
                 .contains("No findings besides 1 that the baseline accepts");
         assertThat(junitXml("failure")).isZero();
-        assertThat(explore(options, OPERATOR, "lists-pods").exitCode()).isEqualTo(2);
+        assertThat(explore(options, OPERATOR, "lists-services").exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -1,36 +1,34 @@
 package dev.kaptan.exploration;
 
-import dev.kaptan.agent.simulated.PodScript;
-import dev.kaptan.agent.simulated.ScriptedBehavior;
-import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.KaptanCluster;
-import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.exploration.judge.RunFailure;
+import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.process.OperatorProgram;
 import dev.kaptan.exploration.process.OutputTail;
 import dev.kaptan.exploration.process.ProcessTestbeds;
 import dev.kaptan.exploration.property.CheckSelection;
-import dev.kaptan.exploration.property.PermissionRecorder;
-import dev.kaptan.exploration.property.PropertyChecker;
-import dev.kaptan.exploration.property.Scenarios;
+import dev.kaptan.exploration.property.FirstRun;
+import dev.kaptan.exploration.property.Outcome;
+import dev.kaptan.exploration.property.Property;
+import dev.kaptan.exploration.property.PropertyRules;
+import dev.kaptan.exploration.property.Subject;
 import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.ExplorationReport;
 import dev.kaptan.exploration.run.Explorer;
-import dev.kaptan.exploration.run.RunFailure;
-import dev.kaptan.exploration.run.RunResult;
-import dev.kaptan.exploration.run.RunSettings;
 import dev.kaptan.observation.cluster.TestCluster;
-import dev.kaptan.observation.timeline.TimelineEntry;
-import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.service.MonotonicClock;
 
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -43,9 +41,7 @@ public record OperatorExploration(
         ClusterOptions cluster,
         RunSettings settings,
         CheckSelection selection) {
-
-    private static final ScriptedBehavior RUNNING =
-            new ScriptedBehavior(SimulatedBehavior.runsForever(), true, null, null);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /**
      * The cluster of each run.
@@ -55,99 +51,108 @@ public record OperatorExploration(
     public record ClusterOptions(KubernetesRelease release, int nodes, List<String> disabled) {
 
         /** Starts a cluster whose {@code kubernetes} Service advertises a port. */
-        public TestCluster start(int port, PodScript script) {
+        public TestCluster start(int port) {
             return new TestCluster(
                     clock -> InMemoryServerSettings.of(clock, port, true).with(release),
-                    KaptanCluster.builder().nodes(nodes).disable(disabled),
-                    script,
-                    Clock.systemUTC());
+                    KaptanCluster.builder().nodes(nodes).disable(disabled));
         }
     }
 
     /**
-     * Runs the checks. No process is left when it returns, or when the JVM is terminated.
+     * Runs the checks. No process is left when it returns.
      *
+     * @param interrupted ends the exploration early, with the results so far
      * @param replayCommand returns the command that repeats the check with the given ID
      * @throws IllegalArgumentException if a manifest is rejected, or the operator does not get
      *     through the first scenario; the message ends with its last output
      */
     public ExplorationReport run(
-            PropertyChecker.Progress progress,
+            Progress progress,
+            BooleanSupplier interrupted,
             Baseline baseline,
             UnaryOperator<String> replayCommand)
             throws IOException {
-        long start = System.nanoTime();
-        var permissions = new PermissionRecorder();
-        var jobsKeepRunning = new AtomicBoolean();
-        PodScript script =
-                (pod, container) ->
-                        jobsKeepRunning.get() && container.role() == PodContainer.ContainerRole.MAIN
-                                ? RUNNING
-                                : PodScript.NONE.of(pod, container);
-        try (var testbeds =
-                new ProcessTestbeds(
-                        program,
-                        manifests,
-                        settings,
-                        port -> cluster.start(port, script),
-                        permissions::attach)) {
-            var scenarios = scenarios(testbeds);
-            boolean generated = program.test() == null;
-            if (generated && scenarios.endsWithItsJobs()) {
-                jobsKeepRunning.set(true);
-                scenarios = scenarios(testbeds);
-            }
+        var subject = new Subject(manifests, program.test() != null, selection);
+        try (var testbeds = new ProcessTestbeds(program, manifests, settings, cluster::start)) {
             var checker =
-                    new PropertyChecker(scenarios, settings, selection, permissions, generated);
-            if (jobsKeepRunning.get()) {
-                checker.note(
-                        PropertyChecker.NOT_CHECKED,
-                        "what happens when Jobs complete: that finishes the samples, so their Pods"
-                                + " kept running");
-            }
-            var results = checker.run(progress);
+                    new PropertyChecker(
+                            Explorer.on(testbeds, settings), subject, new MonotonicClock());
+            BooleanSupplier isStopped = () -> interrupted.getAsBoolean() || checker.isOutOfTime();
+            var first = firstRun(checker, isStopped);
+            requireExplorable(first, testbeds);
+            int jobs = testbeds.allowParallelRuns();
+            progress.firstRun(first, jobs);
+            var pool = new CheckPool(checker, progress, jobs, isStopped);
+            boolean finished = pool.run();
+            var results = pool.results();
+            var notes = checker.notes(finished);
+            var reason =
+                    interrupted.getAsBoolean()
+                            ? "the exploration was interrupted"
+                            : "the time was up";
+            pool.unfinished(selection.properties())
+                    .forEach(each ->
+                            PropertyChecker.note(
+                                    notes,
+                                    PropertyRules.NOT_CHECKED,
+                                    each + ", because " + reason));
+            testbeds.limitations().forEach(each -> PropertyChecker.note(notes, "This host", each));
             return new ExplorationReport(
                     results,
-                    checker.notes(),
-                    testbeds.runs(),
-                    Duration.ofNanos(System.nanoTime() - start),
+                    first.problems(),
+                    first.problems().isEmpty() && hasChecked(results),
+                    notes,
+                    checker.runs(),
+                    checker.elapsed(),
                     baseline,
                     replayCommand);
-        } catch (RunFailure rejected) {
-            throw new IllegalArgumentException(rejected.getMessage(), rejected);
         }
     }
 
-    private Scenarios scenarios(ProcessTestbeds testbeds) {
-        var scenarios =
-                new Scenarios(
-                        new Explorer(testbeds, settings),
-                        manifests,
-                        program.test() != null,
-                        selection.edits());
-        requireExplorable(scenarios.firstRun());
-        return scenarios;
+    /**
+     * The properties without runs of their own pass even if nothing has run, so they count only
+     * alone.
+     */
+    private boolean hasChecked(List<CheckResult> results) {
+        boolean alone = selection.properties().stream().noneMatch(Property::hasOwnRuns);
+        return results.stream()
+                .anyMatch(each ->
+                        (alone || each.property().hasOwnRuns())
+                                && !(each.outcome() instanceof Outcome.Skipped));
     }
 
-    private static void requireExplorable(RunResult first) {
-        var failure = first.failure();
-        boolean worked =
-                first.lastStep().stream()
-                        .anyMatch(each ->
-                                each instanceof TimelineEntry.Write
-                                        && each.client().equals(Caller.OPERATOR));
-        if (failure == null ? worked : failure.reason() == RunFailure.Reason.NEVER_SETTLES) {
+    private static FirstRun firstRun(PropertyChecker checker, BooleanSupplier isStopped) {
+        try (var executor =
+                Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().daemon().name("kaptan-first-run").factory())) {
+            var run = executor.submit(checker::firstRun);
+            while (!run.isDone()) {
+                if (isStopped.getAsBoolean()) {
+                    executor.shutdownNow();
+                    throw new IllegalArgumentException(
+                            "the exploration was stopped before its first run had ended");
+                }
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+            return CheckPool.resultOf(run);
+        }
+    }
+
+    private static void requireExplorable(FirstRun first, ProcessTestbeds testbeds) {
+        var reason = first.whyUnexplorable();
+        if (reason == null) {
             return;
         }
-        var reason =
-                failure == null
-                        ? "The operator changed nothing. It may hang, watch another namespace, or"
-                                + " need further objects (--setup)."
-                        : failure.getMessage();
-        var output =
-                first.diagnostics().isEmpty()
-                        ? "It printed nothing."
-                        : "Its last output:\n" + OutputTail.lastLines(first.diagnostics());
-        throw new IllegalArgumentException(reason + "\n" + output, failure);
+        var failure = first.run().failure();
+        var printed = first.run().trace().diagnostics();
+        var lines = new ArrayList<>(List.of(reason));
+        if (failure == null || failure.reason() != RunFailure.Reason.REJECTED) {
+            lines.addAll(testbeds.hints());
+            lines.add(
+                    printed.isEmpty()
+                            ? "It printed nothing."
+                            : "Its last output:\n" + OutputTail.lastLines(printed));
+        }
+        throw new IllegalArgumentException(String.join("\n", lines), failure);
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.junit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +12,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs one test many times, each time on a new cluster and with one fault at one write of the
+ * Finds bugs in an operator, with the checks of {@code kaptan explore}. Each run has a new cluster.
+ * {@link #checks} creates, edits and deletes samples, and checks the properties of a correct
+ * operator. {@link #tests} runs a test of yours instead, once for each fault at each write of the
  * operator, and checks that the cluster always ends in the same state.
  *
  * <pre>
@@ -29,9 +32,9 @@ import java.util.stream.Stream;
  *
  * <p>Runs without faults record the writes, the expected state, and the values that vary. A fault
  * is blamed for a failure only if further runs without it pass. The faults at each write are a
- * restart before it, a restart after it, a lost response, a conflict, and a stale cache. The
- * comparison ignores generated names, UIDs, timestamps, allocated addresses, Events, Leases, and
- * whatever the cluster's own controllers write. Instances are immutable.
+ * restart before it, a restart after it, a lost response, a conflict, a stale cache, and missed
+ * events. The comparison ignores generated names, UIDs, timestamps, allocated addresses, Events,
+ * Leases, and whatever the cluster's own controllers write. Instances are immutable.
  *
  * @see <a href="https://www.usenix.org/conference/osdi22/presentation/sun">Sieve (OSDI 2022)</a>
  */
@@ -66,6 +69,7 @@ public final class Exploration {
     }
 
     private static final int DEFAULT_BUDGET = 200;
+    private static final int DEFAULT_EDITS = 6;
 
     final OperatorStarter operator;
     KaptanOptions options = KaptanOptions.DEFAULT;
@@ -73,6 +77,16 @@ public final class Exploration {
     Map<String, List<String>> ignoredFields = Map.of();
     Duration quietPeriod = Duration.ofMillis(100);
     Duration timeout = Duration.ofSeconds(10);
+    Duration requeueDelay = Duration.ofMinutes(1);
+    List<String> manifests = List.of();
+    List<String> samples = List.of();
+    List<List<String>> sequence = List.of();
+    List<String> rbac = List.of();
+    List<String> only = List.of();
+    List<String> skipped = List.of();
+    int edits = DEFAULT_EDITS;
+    @Nullable Duration time;
+    @Nullable Path baseline;
     int budget = DEFAULT_BUDGET;
     @Nullable String replay = System.getProperty("kaptan.replay");
 
@@ -98,6 +112,16 @@ public final class Exploration {
         copy.quietPeriod = quietPeriod;
         copy.timeout = timeout;
         copy.budget = budget;
+        copy.requeueDelay = requeueDelay;
+        copy.manifests = manifests;
+        copy.samples = samples;
+        copy.sequence = sequence;
+        copy.rbac = rbac;
+        copy.only = only;
+        copy.skipped = skipped;
+        copy.edits = edits;
+        copy.time = time;
+        copy.baseline = baseline;
         copy.replay = replay;
         change.accept(copy);
         return copy;
@@ -121,8 +145,104 @@ public final class Exploration {
      */
     public Exploration manifests(String... locations) {
         var all = List.of(locations);
-        return beforeEachRun(
-                cluster -> all.forEach(location -> cluster.apply(location, "default")));
+        return beforeEachRun(cluster -> all.forEach(location -> cluster.apply(location, "default")))
+                .with(copy -> copy.manifests = concat(manifests, all));
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> more) {
+        return Stream.concat(first.stream(), more.stream()).toList();
+    }
+
+    /**
+     * Adds the objects that the scenarios create, edit and delete, as {@code --apply} does. Their
+     * CRDs must be among the {@link #manifests}.
+     *
+     * @param locations as for {@link Manifests#value}
+     * @return the changed exploration
+     */
+    public Exploration samples(String... locations) {
+        return with(copy -> copy.samples = concat(samples, List.of(locations)));
+    }
+
+    /**
+     * Adds an edit, which follows those that were added earlier, as {@code --then} does.
+     *
+     * @param locations later versions of the samples, or further ones
+     * @return the changed exploration
+     */
+    public Exploration then(String... locations) {
+        return with(copy -> copy.sequence = concat(sequence, List.of(List.of(locations))));
+    }
+
+    /**
+     * Runs the operator with its roles, and checks that they allow all its requests.
+     *
+     * @param locations the roles and bindings
+     * @return the changed exploration
+     */
+    public Exploration rbac(String... locations) {
+        return with(copy -> copy.rbac = concat(rbac, List.of(locations)));
+    }
+
+    /**
+     * Checks only some properties, and {@code deterministic}.
+     *
+     * @param properties names such as {@code heals}
+     * @return the changed exploration
+     */
+    public Exploration only(String... properties) {
+        return with(copy -> copy.only = concat(only, List.of(properties)));
+    }
+
+    /**
+     * Leaves out some properties.
+     *
+     * @param properties names such as {@code heals}
+     * @return the changed exploration
+     */
+    public Exploration skip(String... properties) {
+        return with(copy -> copy.skipped = concat(skipped, List.of(properties)));
+    }
+
+    /**
+     * Limits the number of edits that are derived from the samples and their schemas.
+     *
+     * @param count at least 0; the default is 6
+     * @return the changed exploration
+     */
+    public Exploration edits(int count) {
+        return with(copy -> copy.edits = count);
+    }
+
+    /**
+     * Limits the time of the whole exploration. Later checks are aborted.
+     *
+     * @param limit real time; by default there is none
+     * @return the changed exploration
+     */
+    public Exploration time(Duration limit) {
+        return with(copy -> copy.time = limit);
+    }
+
+    /**
+     * Accepts some findings, whose checks are then aborted.
+     *
+     * @param file has a line for each, as a failure prints it
+     * @return the changed exploration
+     */
+    public Exploration baseline(Path file) {
+        return with(copy -> copy.baseline = file);
+    }
+
+    /**
+     * Sets how long a periodic sync may take to repair a wrong state. A run waits so long only if a
+     * restart of the operator repairs that state, and once for each step.
+     *
+     * @param delay real time; the default is one minute
+     * @return the changed exploration
+     */
+    public Exploration requeueDelay(Duration delay) {
+        return with(copy -> copy.requeueDelay = delay);
     }
 
     /**
@@ -133,7 +253,7 @@ public final class Exploration {
      * @return the changed exploration
      */
     public Exploration beforeEachRun(Step step) {
-        return with(copy -> copy.setup = Stream.concat(setup.stream(), Stream.of(step)).toList());
+        return with(copy -> copy.setup = concat(setup, List.of(step)));
     }
 
     /**
@@ -147,16 +267,13 @@ public final class Exploration {
      */
     public Exploration ignoring(String kind, String path) {
         var all = new HashMap<>(ignoredFields);
-        all.merge(
-                kind,
-                List.of(path),
-                (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+        all.merge(kind, List.of(path), Exploration::concat);
         return with(copy -> copy.ignoredFields = Map.copyOf(all));
     }
 
     /**
-     * Limits the number of runs with a fault. If there are more faults, they are sampled evenly,
-     * and one aborted test reports the rest.
+     * Limits the number of checks of each property. If there are more, they are sampled evenly, and
+     * one aborted test reports the rest.
      *
      * @param runs at least 1; the default is 200
      * @return the changed exploration
@@ -193,7 +310,7 @@ public final class Exploration {
     }
 
     /**
-     * Runs only one fault, as the system property {@code kaptan.replay} does.
+     * Runs only one check, as the system property {@code kaptan.replay} does.
      *
      * @param fault the ID that a failure prints
      * @return the changed exploration
@@ -203,13 +320,25 @@ public final class Exploration {
     }
 
     /**
-     * Returns the runs, for a {@code @TestFactory} method. The first is the run without faults; if
-     * it fails, there are no others. A run whose write does not occur is aborted.
+     * Returns the checks of all properties, for a {@code @TestFactory} method. The first creates
+     * the {@link #samples} without a fault; if the operator does nothing then, there are no others.
+     * A check that does not apply is aborted.
+     *
+     * @return one dynamic test for each check, named by its ID
+     */
+    public Stream<DynamicTest> checks() {
+        return new ExplorationRunner(this, null).tests();
+    }
+
+    /**
+     * Like {@link #checks}, with a test in place of the generated scenarios. That leaves the
+     * properties {@code survives-faults}, {@code deterministic} and {@code permissions}, and {@code
+     * idle} if {@link #only} names it.
      *
      * @param test creates objects and waits for their outcome, in the namespace {@code default}
-     * @return one dynamic test for each run
+     * @return one dynamic test for each check, named by its ID
      */
     public Stream<DynamicTest> tests(Step test) {
-        return new ExplorationRunner(this, test).tests();
+        return new ExplorationRunner(only.isEmpty() ? skip("idle") : this, test).tests();
     }
 }

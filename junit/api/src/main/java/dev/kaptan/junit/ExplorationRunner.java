@@ -1,11 +1,11 @@
 package dev.kaptan.junit;
 
 import dev.kaptan.junit.internal.ExplorationBackend;
+import dev.kaptan.junit.internal.ExplorationSettings;
 import dev.kaptan.junit.internal.ExploredTest;
-import dev.kaptan.junit.internal.InjectionPoint;
 import dev.kaptan.junit.internal.IsolatedRuntime;
+import dev.kaptan.junit.internal.ManifestText;
 import dev.kaptan.junit.internal.Registration;
-import dev.kaptan.junit.internal.RunSettings;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
@@ -13,8 +13,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Executes the runs of one {@link Exploration}, and explains those that fail. */
@@ -23,13 +25,14 @@ final class ExplorationRunner {
     private static final String NO_FAULT = "without faults";
 
     private final Exploration settings;
-    private final Exploration.Step test;
+    private final Exploration.@Nullable Step test;
     private final String testClass;
     private final String testMethod;
     private @Nullable ExplorationBackend engine;
-    private @Nullable Throwable referenceFailure;
+    private ExplorationBackend.@Nullable Outcome firstRun;
+    private @Nullable Throwable setupFailure;
 
-    ExplorationRunner(Exploration settings, Exploration.Step test) {
+    ExplorationRunner(Exploration settings, Exploration.@Nullable Step test) {
         this.settings = settings;
         this.test = test;
         var factory =
@@ -52,148 +55,149 @@ final class ExplorationRunner {
     }
 
     /**
-     * The faults are listed lazily, so that the runs without faults count toward the first test.
+     * The checks of a property are listed only when those before them have run. JUnit takes an
+     * iterator, which a second {@code flatMap} would make eager.
      */
     Stream<DynamicTest> tests() {
         return Stream.concat(
-                Stream.of(DynamicTest.dynamicTest(NO_FAULT, this::reference)),
-                Stream.of(this).flatMap(ExplorationRunner::faultTests));
+                Stream.of(DynamicTest.dynamicTest(NO_FAULT, this::reportFirstRun)),
+                Stream.iterate(0, i -> i < properties().size(), i -> i + 1)
+                        .flatMap(i -> checks(Objects.requireNonNull(engine), properties().get(i))));
     }
 
-    private synchronized ExplorationBackend reference() throws Throwable {
-        if (referenceFailure != null) {
-            throw referenceFailure;
+    private synchronized void start() {
+        if (firstRun != null || setupFailure != null) {
+            return;
         }
         try {
-            if (engine == null) {
-                engine =
-                        IsolatedRuntime.provider()
-                                .explore(
-                                        IsolatedRuntime.callback(
-                                                ExploredTest.Factory.class,
-                                                () ->
-                                                        IsolatedRuntime.callback(
-                                                                ExploredTest.class, new Run())),
-                                        new RunSettings(
-                                                settings.quietPeriod,
-                                                settings.timeout,
-                                                settings.ignoredFields));
-                report(engine.withoutFaults(), new InjectionPoint(NO_FAULT, NO_FAULT));
-                if (engine.injectionPoints().isEmpty()) {
-                    throw new AssertionError(
-                            "The operator wrote nothing. It must use the connection that it is"
-                                    + " started with, and the test must wait for its work.");
-                }
-            }
-            return engine;
-        } catch (Throwable failure) {
-            referenceFailure = failure;
-            throw failure;
+            engine =
+                    IsolatedRuntime.provider()
+                            .explore(
+                                    IsolatedRuntime.callback(
+                                            ExploredTest.Factory.class,
+                                            () ->
+                                                    IsolatedRuntime.callback(
+                                                            ExploredTest.class, new Run())),
+                                    engineSettings());
+            firstRun = engine.firstRun();
+        } catch (IOException | RuntimeException | Error failure) {
+            setupFailure = failure;
         }
     }
 
-    private Stream<DynamicTest> faultTests() {
-        ExplorationBackend backend;
-        try {
-            backend = reference();
-        } catch (Throwable reportedByTheFirstTest) {
-            return Stream.empty();
+    private ExplorationSettings engineSettings() throws IOException {
+        var files =
+                new ExplorationSettings.Files(
+                        settings.samples.isEmpty() ? List.of() : read(settings.manifests),
+                        read(settings.samples),
+                        settings.sequence.stream().map(ExplorationRunner::read).toList(),
+                        read(settings.rbac),
+                        settings.baseline == null ? "" : Files.readString(settings.baseline));
+        return new ExplorationSettings(
+                files,
+                new ExplorationSettings.Selection(
+                        settings.only,
+                        settings.skipped,
+                        settings.replay,
+                        settings.budget,
+                        settings.edits,
+                        settings.time),
+                new ExplorationSettings.Timing(
+                        settings.quietPeriod, settings.timeout, settings.requeueDelay),
+                settings.ignoredFields,
+                test != null);
+    }
+
+    private static List<ManifestText> read(List<String> locations) {
+        return locations.stream().flatMap(each -> ManifestLocator.read(each).stream()).toList();
+    }
+
+    /** It also fails if no check can pass, so that a stuck operator does not look correct. */
+    private void reportFirstRun() throws Throwable {
+        start();
+        if (setupFailure != null) {
+            throw setupFailure;
         }
-        var all = backend.injectionPoints();
-        var selected =
-                settings.replay == null
-                        ? backend.injectionPoints(settings.budget)
-                        : List.of(find(settings.replay, all));
+        var outcome = Objects.requireNonNull(firstRun);
+        var cause = outcome.cause();
+        if (outcome.result() != ExplorationBackend.Result.PASSED) {
+            throw withDiagnostics(
+                    cause == null ? new AssertionError(outcome.message()) : cause, outcome);
+        }
+    }
+
+    private List<String> properties() {
+        start();
+        return engine == null
+                        || firstRun == null
+                        || firstRun.result() == ExplorationBackend.Result.FAILED
+                ? List.of()
+                : engine.properties();
+    }
+
+    private Stream<DynamicTest> checks(ExplorationBackend backend, String property) {
+        ExplorationBackend.Checks checks;
+        try {
+            checks = backend.checks(property);
+        } catch (IllegalArgumentException unknownCheck) {
+            return Stream.of(throwing(property, unknownCheck));
+        }
         var tests =
-                selected.stream()
-                        .map(point ->
-                                DynamicTest.dynamicTest(point.description(), () -> inject(point)));
-        return settings.replay != null || selected.size() == all.size()
+                checks.ids().stream()
+                        .map(id -> DynamicTest.dynamicTest(id, () -> report(backend.run(id))));
+        return checks.leftOut().isEmpty()
                 ? tests
-                : Stream.concat(tests, Stream.of(overBudget(all.size() - selected.size())));
+                : Stream.concat(
+                        tests,
+                        Stream.of(
+                                throwing(
+                                        checks.leftOut(),
+                                        new TestAbortedException(checks.leftOut()))));
     }
 
-    /** An unknown ID is still tried, because its write may occur only in some runs. */
-    private static InjectionPoint find(String id, List<InjectionPoint> points) {
-        return points.stream()
-                .filter(each -> each.id().equals(id))
-                .findFirst()
-                .orElse(new InjectionPoint(id, id));
-    }
-
-    private DynamicTest overBudget(int skipped) {
-        var text =
-                "%d more faults exceed the budget of %d runs".formatted(skipped, settings.budget);
+    private static DynamicTest throwing(String name, RuntimeException thrown) {
         return DynamicTest.dynamicTest(
-                text,
+                name,
                 () -> {
-                    throw new TestAbortedException(text);
+                    throw thrown;
                 });
     }
 
-    private void inject(InjectionPoint fault) throws Throwable {
-        report(reference().inject(fault.id()), fault);
-    }
-
-    private void report(ExplorationBackend.Outcome outcome, InjectionPoint fault) throws Throwable {
-        var cause = outcome.cause();
-        if (cause instanceof TestAbortedException) {
-            throw cause;
+    private void report(ExplorationBackend.Outcome outcome) throws Throwable {
+        if (outcome.cause() instanceof TestAbortedException aborted) {
+            throw aborted;
         }
-        Throwable failure =
-                switch (outcome.result()) {
-                    case PASSED -> null;
-                    case NOT_INJECTED -> throw notInjected(fault);
-                    case TEST_FAILS ->
-                            cause == null ? new AssertionError(outcome.problem()) : cause;
-                    case NOT_DETERMINISTIC ->
-                            new AssertionError(
-                                    "The outcome is not deterministic: a run ended differently"
-                                        + " although no fault was injected. This is a race in the"
-                                        + " operator, or the test does not wait for it. To exclude"
-                                        + " a field, use ignoring(kind, path).\n"
-                                            + outcome.problem(),
-                                    cause);
-                    case FAULT_FAILS -> explain(fault, outcome, "");
-                    case FAULT_FAILS_SOMETIMES ->
-                            explain(
-                                    fault,
-                                    outcome,
-                                    "\n"
-                                        + "A second run with this fault passed, so timing matters"
-                                        + " too.");
-                };
-        if (failure != null) {
-            if (!outcome.diagnostics().isEmpty()) {
-                failure.addSuppressed(new ClusterDiagnostics(outcome.diagnostics()));
-            }
-            throw failure;
+        if (outcome.result() == ExplorationBackend.Result.ABORTED) {
+            throw new TestAbortedException(outcome.message());
+        }
+        if (outcome.result() == ExplorationBackend.Result.FAILED) {
+            throw withDiagnostics(
+                    new AssertionError(
+                            outcome.message() + replayLine(outcome.replay()), outcome.cause()),
+                    outcome);
         }
     }
 
-    private Throwable notInjected(InjectionPoint fault) throws Throwable {
-        var problem = "the write did not occur in this run: " + fault.id();
-        return settings.replay == null
-                ? new TestAbortedException(problem)
-                : new AssertionError(
-                        problem
-                                + "\nThe faults are:\n  "
-                                + reference().injectionPoints().stream()
-                                        .map(InjectionPoint::id)
-                                        .collect(Collectors.joining("\n  ")));
+    private static Throwable withDiagnostics(
+            Throwable failure, ExplorationBackend.Outcome outcome) {
+        if (!outcome.diagnostics().isEmpty()) {
+            failure.addSuppressed(new ClusterDiagnostics(outcome.diagnostics()));
+        }
+        return failure;
     }
 
-    private AssertionError explain(
-            InjectionPoint fault, ExplorationBackend.Outcome outcome, String remark) {
-        var replay =
-                ClusterDiagnostics.isGradle()
-                        ? "add .replay(\"%s\") to the exploration".formatted(fault.id())
+    private String replayLine(String id) {
+        if (id.isEmpty()) {
+            return "";
+        }
+        return "\nTo replay: "
+                + (ClusterDiagnostics.isGradle()
+                        ? "add .replay(\"%s\") to the exploration".formatted(id)
                         : "mvn test -Dtest='%s#%s' -Dkaptan.replay=%s"
-                                .formatted(testClass, testMethod, fault.id());
-        return new AssertionError(
-                "Fault: %s\n%s%s\nTo replay: %s"
-                        .formatted(fault.description(), outcome.problem(), remark, replay),
-                outcome.cause());
+                                .formatted(
+                                        testClass,
+                                        testMethod,
+                                        id.contains("[") ? "'" + id + "'" : id));
     }
 
     /** A new cluster, on which the setup steps have run. */
@@ -247,12 +251,12 @@ final class ExplorationRunner {
 
         @Override
         public void test() throws Throwable {
-            test.run(cluster);
+            Objects.requireNonNull(test).run(cluster);
         }
 
         @Override
-        public String diagnostics(@Nullable String fault) {
-            var name = testClass + "." + testMethod + (fault == null ? "" : "." + fault);
+        public String diagnostics(String run) {
+            var name = testClass + "." + testMethod + "." + run;
             return String.valueOf(
                     ClusterDiagnostics.of(cluster, "default", start, name).getMessage());
         }

@@ -9,8 +9,8 @@ import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
 import dev.kaptan.junit.internal.ClusterSettings;
 import dev.kaptan.junit.internal.ExplorationBackend;
+import dev.kaptan.junit.internal.ExplorationSettings;
 import dev.kaptan.junit.internal.ExploredTest;
-import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.controller.ControllerPlugin;
@@ -63,7 +63,7 @@ public final class JunitClusterProvider implements ClusterProvider {
     }
 
     @Override
-    public ExplorationBackend explore(ExploredTest.Factory tests, RunSettings settings) {
+    public ExplorationBackend explore(ExploredTest.Factory tests, ExplorationSettings settings) {
         return new JunitExploration(tests, settings);
     }
 

@@ -1,42 +1,60 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.fault.Fault;
-import dev.kaptan.exploration.property.Outcome;
-import dev.kaptan.exploration.run.EvenSample;
+import dev.kaptan.exploration.PropertyChecker;
+import dev.kaptan.exploration.judge.RunFailure;
+import dev.kaptan.exploration.judge.RunPlan;
+import dev.kaptan.exploration.judge.RunSettings;
+import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.exploration.manifest.ManifestFiles;
+import dev.kaptan.exploration.manifest.OperatorInstaller;
+import dev.kaptan.exploration.manifest.OperatorManifests;
+import dev.kaptan.exploration.property.Check;
+import dev.kaptan.exploration.property.CheckSelection;
+import dev.kaptan.exploration.property.Outcome.Failed;
+import dev.kaptan.exploration.property.Outcome.Noted;
+import dev.kaptan.exploration.property.Outcome.Passed;
+import dev.kaptan.exploration.property.Outcome.Skipped;
+import dev.kaptan.exploration.property.Property;
+import dev.kaptan.exploration.property.Subject;
+import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.run.Explorer;
 import dev.kaptan.exploration.run.OperatorInstance;
-import dev.kaptan.exploration.run.Problem;
-import dev.kaptan.exploration.run.RunFailure;
-import dev.kaptan.exploration.run.RunSettings;
-import dev.kaptan.exploration.run.Scenario;
-import dev.kaptan.exploration.run.SupervisedRun;
 import dev.kaptan.exploration.run.Testbed;
-import dev.kaptan.exploration.run.Verdict;
 import dev.kaptan.junit.internal.ExplorationBackend;
+import dev.kaptan.junit.internal.ExplorationSettings;
 import dev.kaptan.junit.internal.ExploredTest;
-import dev.kaptan.junit.internal.InjectionPoint;
+import dev.kaptan.junit.internal.ManifestText;
 import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.authentication.User;
-
-import org.jspecify.annotations.Nullable;
+import dev.kaptan.service.MonotonicClock;
 
 import java.util.List;
-import java.util.concurrent.locks.Lock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Explores a JUnit test, as a scenario of one step. */
+/** Gives JUnit the checks of {@code kaptan explore}, for an operator in this JVM. */
 final class JunitExploration implements ExplorationBackend {
+    private static final Outcome PASSED = new Outcome(Result.PASSED, "", "", null, "");
+    private static final String OUT_OF_TIME = "the time was up";
 
-    private final Scenario scenario = Scenario.starting("test", SupervisedRun::test);
-    private final Explorer explorer;
-    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private final OperatorManifests manifests;
+    private final PropertyChecker checker;
+    private final Baseline baseline;
+    private final Map<String, Check> checks = new ConcurrentHashMap<>();
+
+    /** JUnit may still execute the checks of one property when it asks for those of the next. */
+    private final ReadWriteLock running = new ReentrantReadWriteLock(true);
 
     /**
      * @param urls returns the URL at which a client is the given caller
@@ -44,101 +62,173 @@ final class JunitExploration implements ExplorationBackend {
     record Cluster(TestCluster cluster, Function<Caller, String> urls)
             implements ExploredTest.ExploredCluster {}
 
-    JunitExploration(ExploredTest.Factory tests, dev.kaptan.junit.internal.RunSettings settings) {
-        explorer =
-                new Explorer(
-                        () -> new JunitTestbed(tests.start()),
+    JunitExploration(ExploredTest.Factory tests, ExplorationSettings settings) {
+        var files = settings.files();
+        manifests = manifests(files);
+        baseline = Baseline.parse(files.baseline());
+        var chosen = settings.selection();
+        var selection =
+                new CheckSelection(
+                        CheckSelection.properties(
+                                chosen.only(),
+                                chosen.skipped(),
+                                settings.hasTest(),
+                                !files.rbac().isEmpty()),
+                        chosen.replay(),
+                        chosen.budget(),
+                        chosen.edits(),
+                        chosen.time());
+        var timing = settings.timing();
+        var explorer =
+                Explorer.on(
+                        () -> testbed(tests.start()),
                         new RunSettings(
-                                settings.quietPeriod(),
-                                settings.timeout(),
+                                timing.quietPeriod(),
+                                timing.timeout(),
+                                timing.requeueDelay(),
                                 settings.ignoredFields()));
+        checker =
+                new PropertyChecker(
+                        explorer,
+                        new Subject(manifests, settings.hasTest(), selection),
+                        new MonotonicClock());
     }
 
-    @Override
-    public Outcome withoutFaults() {
-        var problem = explorer.check(scenario);
-        if (problem != null) {
-            return outcome(Result.TEST_FAILS, problem);
+    private static OperatorManifests manifests(ExplorationSettings.Files files) {
+        try {
+            var crds =
+                    parse(files.manifests()).stream()
+                            .filter(each -> each.kind().equals("CustomResourceDefinition"))
+                            .toList();
+            return OperatorManifests.of(
+                    new OperatorManifests.Sources(
+                            crds,
+                            List.of(),
+                            parse(files.samples()),
+                            files.then().stream().map(JunitExploration::parse).toList(),
+                            parse(files.rbac()),
+                            List.of(),
+                            List.of(),
+                            "default"));
+        } catch (ManifestException invalid) {
+            throw new IllegalArgumentException(invalid.getMessage());
         }
-        explorer.repeat(scenario);
-        return explorer.instabilities().stream()
-                .findFirst()
-                .map(each -> outcome(Result.NOT_DETERMINISTIC, each))
-                .orElse(new Outcome(Result.PASSED, "", null, ""));
     }
 
-    @Override
-    public List<InjectionPoint> injectionPoints() {
-        return locked(lock.writeLock(), () -> explorer.faults(scenario)).stream()
-                .map(each -> new InjectionPoint(each.id(), each.description()))
+    private static List<Manifest> parse(List<ManifestText> files) {
+        return files.stream()
+                .flatMap(each -> ManifestFiles.parse(each.name(), each.text()).stream())
                 .toList();
     }
 
-    @Override
-    public List<InjectionPoint> injectionPoints(int budget) {
-        return EvenSample.of(injectionPoints(), budget);
-    }
-
-    @Override
-    public Outcome inject(String id) {
-        return switch (verdict(Fault.parse(id))) {
-            case Verdict.Survived survived -> new Outcome(Result.PASSED, "", null, "");
-            case Verdict.NotInjected skipped -> new Outcome(Result.NOT_INJECTED, "", null, "");
-            case Verdict.FailsWithoutFault(var problem) ->
-                    outcome(Result.NOT_DETERMINISTIC, problem);
-            case Verdict.Failed(var problem, boolean reproduced) ->
-                    outcome(
-                            reproduced ? Result.FAULT_FAILS : Result.FAULT_FAILS_SOMETIMES,
-                            problem);
-        };
-    }
-
-    /** JUnit may execute runs concurrently. Judging one can change what the others expect. */
-    private Verdict verdict(Fault fault) {
-        var injection = locked(lock.readLock(), () -> explorer.injection(scenario, fault));
-        var run = locked(lock.readLock(), () -> explorer.run(injection));
-        return run.fault() != null
-                        && locked(lock.readLock(), () -> run.problem(injection.goal()) == null)
-                ? new Verdict.Survived()
-                : locked(lock.writeLock(), () -> explorer.judge(injection, run));
-    }
-
-    private static <T> T locked(Lock held, Supplier<T> action) {
-        held.lock();
+    private Testbed testbed(ExploredTest run) {
+        var testbed = new JunitTestbed(run, manifests.roles().user());
         try {
-            return action.get();
-        } finally {
-            held.unlock();
+            new OperatorInstaller(manifests, "", "").installObjects(testbed.cluster());
+            return testbed;
+        } catch (RuntimeException e) {
+            run.close();
+            throw e;
         }
     }
 
-    private static Outcome outcome(Result result, Problem problem) {
-        var failure = problem.run().failure();
-        var text =
-                failure == null
-                        ? "The final state differs from that of the run without faults:\n"
-                                + problem.describe().indent(2).stripTrailing()
-                        : problem.describe();
-        return new Outcome(
-                result,
-                text,
-                failure == null ? null : failure.getCause(),
-                problem.run().diagnostics());
+    @Override
+    public Outcome firstRun() {
+        var first = checker.firstRun();
+        var failure = first.run().failure();
+        var reason = failure == null ? first.whyUnexplorable() : failure.getMessage();
+        if (reason != null) {
+            return new Outcome(
+                    Result.FAILED,
+                    reason,
+                    "",
+                    failure == null ? null : failure.getCause(),
+                    first.run().trace().diagnostics());
+        }
+        return first.problems().isEmpty()
+                ? PASSED
+                : new Outcome(
+                        Result.ABORTED,
+                        "The operator did not get through its work, so no check will pass:\n"
+                                + String.join("\n", first.problems()),
+                        "",
+                        null,
+                        "");
+    }
+
+    @Override
+    public List<String> properties() {
+        return Stream.of(Property.values()).map(Property::id).toList();
+    }
+
+    @Override
+    public Checks checks(String id) {
+        var property = Property.of(id);
+        if (!property.hasOwnRuns()) {
+            running.writeLock().lock();
+            running.writeLock().unlock();
+        }
+        try {
+            var selected = checker.checks(property);
+            selected.forEach(each -> checks.put(each.id(), each));
+            int more = checker.overBudget(property);
+            return new Checks(
+                    selected.stream().map(Check::id).toList(),
+                    more == 0 ? "" : "%d more checks of %s exceed the budget".formatted(more, id));
+        } catch (CancellationException outOfTime) {
+            return new Checks(
+                    List.of(), "%s was not checked, because %s".formatted(id, OUT_OF_TIME));
+        }
+    }
+
+    @Override
+    public Outcome run(String id) {
+        running.readLock().lock();
+        try {
+            return outcome(checker.run(Objects.requireNonNull(checks.get(id))));
+        } catch (CancellationException outOfTime) {
+            return aborted(OUT_OF_TIME);
+        } finally {
+            running.readLock().unlock();
+        }
+    }
+
+    private Outcome outcome(CheckResult result) {
+        return switch (result.outcome()) {
+            case Passed passed -> PASSED;
+            case Skipped(var reason) -> aborted(reason);
+            case Noted(var text) -> aborted(text);
+            case Failed failed when baseline.accepts(result) ->
+                    aborted("the baseline accepts: " + failed.title());
+            case Failed failed -> {
+                var failure = failed.run().failure();
+                var message =
+                        "%s\n%sTo accept it, add this line to the baseline: %s"
+                                .formatted(
+                                        failed.title(),
+                                        failed.details().indent(2),
+                                        Baseline.keyOf(result, failed));
+                yield new Outcome(
+                        Result.FAILED,
+                        message,
+                        result.check().replay(),
+                        failure == null ? null : failure.getCause(),
+                        failed.run().trace().diagnostics());
+            }
+        };
+    }
+
+    private static Outcome aborted(String reason) {
+        return new Outcome(Result.ABORTED, reason, "", null, "");
     }
 
     @Override
     public void close() {}
 
-    private record JunitTestbed(ExploredTest run) implements Testbed {
-
+    private record JunitTestbed(ExploredTest run, User operatorUser) implements Testbed {
         @Override
         public TestCluster cluster() {
             return ((Cluster) run.cluster()).cluster();
-        }
-
-        @Override
-        public User operatorUser() {
-            return InMemoryApiServer.ADMINISTRATOR;
         }
 
         @Override
@@ -171,8 +261,16 @@ final class JunitExploration implements ExplorationBackend {
         }
 
         @Override
-        public String diagnostics(@Nullable Fault fault, boolean failed) {
-            return failed ? run.diagnostics(fault == null ? null : fault.id()) : "";
+        public String diagnostics(RunPlan.Key plan, boolean failed) {
+            var injection = plan.injection();
+            return failed
+                    ? run.diagnostics(
+                            plan.scenario().name()
+                                    + "."
+                                    + (injection == null
+                                            ? Integer.toHexString(plan.scenario().hashCode())
+                                            : injection.fault().id()))
+                    : "";
         }
 
         @Override

@@ -103,6 +103,29 @@ class DependencyRulesTest {
     }
 
     @Test
+    void judgesArePure() {
+        noClasses()
+                .that(
+                        resideInAnyPackage(
+                                "dev.kaptan.exploration.judge..",
+                                "dev.kaptan.exploration.property..",
+                                "dev.kaptan.observation.settling..",
+                                "dev.kaptan.observation.state.."))
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "does I/O, waits or reads a clock",
+                                (JavaAccess<?> access) ->
+                                        access.getTargetOwner()
+                                                        .getName()
+                                                        .matches(
+                                                                "java\\.lang\\.(System|Thread|Process.*)|java\\.(io|nio\\.file|net|util\\.concurrent)\\..*|java\\.time\\.(Clock|InstantSource)|dev\\.kaptan\\.observation\\.(cluster|gateway)\\..*")
+                                                || access.getName().equals("now")))
+                .because("seeded histories must be able to test them")
+                .check(kaptan);
+    }
+
+    @Test
     void theEngineKnowsNoHttpServer() {
         noClasses()
                 .that(resideInAPackage("dev.kaptan.api.engine.."))

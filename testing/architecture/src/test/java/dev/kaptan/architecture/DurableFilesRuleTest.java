@@ -62,6 +62,8 @@ class DurableFilesRuleTest {
                     entry("HelperContainerHostAccess", SCRATCH),
                     entry("RemoteCluster", SCRATCH),
                     entry("RuntimeClassLoader", SCRATCH),
+                    entry("PodEnvironment", SCRATCH),
+                    entry("ProcessTestbed", SCRATCH),
                     entry("Sandbox", SCRATCH),
                     entry("SeccompProfileFiles", SCRATCH),
                     entry("ManifestsOptionHandler", RUNTIME),

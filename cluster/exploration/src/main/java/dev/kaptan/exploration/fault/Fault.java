@@ -1,23 +1,23 @@
 package dev.kaptan.exploration.fault;
 
 /**
- * One fault at one write of an operator.
+ * One fault at one write of an operator, or at its restart.
  *
  * @param id identifies it across runs, in characters that need no quoting in a shell
  */
-public record Fault(WriteFault type, String id, String description) {
+public record Fault(FaultType type, String id, String description) {
 
-    /**
-     * Returns the fault with an ID, whose write may not exist.
-     *
-     * @throws IllegalArgumentException if the ID names no type of fault
-     */
-    public static Fault parse(String id) {
-        return new Fault(WriteFault.of(id), id, id);
-    }
+    /** Starts the note of a fault in a timeline. */
+    public static final String NOTE = "FAULT: ";
+
+    public static final Fault OLDER_STATE =
+            new Fault(
+                    FaultType.OLDER_STATE,
+                    "older-state",
+                    FaultType.OLDER_STATE.description + " the restart");
 
     /** Returns a fault of another type at the same write. */
-    public Fault as(WriteFault other) {
+    public Fault as(FaultType other) {
         return new Fault(
                 other,
                 other.prefix() + id.substring(type.prefix().length()),

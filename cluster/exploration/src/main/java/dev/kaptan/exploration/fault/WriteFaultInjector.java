@@ -1,6 +1,7 @@
 package dev.kaptan.exploration.fault;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.intercept.Caller;
@@ -8,133 +9,98 @@ import dev.kaptan.cluster.intercept.ClientRequest;
 import dev.kaptan.cluster.intercept.OpenWatches;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.cluster.intercept.ResponseLostException;
+import dev.kaptan.cluster.intercept.WatchRelay;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.observation.state.GeneratedNames;
-import dev.kaptan.observation.timeline.RecordingStore;
+import dev.kaptan.observation.state.Variation;
 import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.plugin.authorization.RequestInfo;
-import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists an operator's writes, and injects one fault at one of them. Thread-safe. */
+/** Lists the faults that apply to an operator's requests, and injects one of them. Thread-safe. */
 public final class WriteFaultInjector implements RequestInterceptor {
+    /** The resources whose changes take Pods through short-lived states. */
+    private static final Set<String> WORKLOADS =
+            Set.of("pods", "deployments", "statefulsets", "daemonsets", "jobs");
 
-    /** The longest time for which a cache is stale, in quiet periods. */
-    private static final int MAX_STALE_PERIODS = 20;
-
+    private final TestCluster cluster;
     private final ClusterGateway gateway;
-    private final RecordingStore store;
     private final Timeline timeline;
     private final GeneratedNames names;
     private final Effects effects;
     private final @Nullable Fault fault;
-    private final Duration quietPeriod;
     private final Map<List<String>, Integer> occurrences = new ConcurrentHashMap<>();
-    private final List<Fault> points = new CopyOnWriteArrayList<>();
+    private final Set<Fault> points = new CopyOnWriteArraySet<>();
     private final AtomicBoolean injected = new AtomicBoolean();
-    private final AtomicInteger inFlight = new AtomicInteger();
-    private volatile boolean stale;
     private final Set<String> leases = ConcurrentHashMap.newKeySet();
-    private volatile long lastRequestNanos = System.nanoTime();
-
-    /** Whether a response was lost and the operator has not reacted yet. */
-    private volatile boolean retryExpected;
-
+    private long namesPosition;
+    private volatile long olderRevision;
     private volatile boolean armed;
 
     /** The parts of a fault that the run carries out. */
     public interface Effects {
-
         /** Kills the operator, and returns the response for its request. */
         ApiException restartOperator();
 
         /** Performs the user's edit or deletion. */
         void interfere() throws InterruptedException;
+
+        /** Keeps the run from ending before the operator's next request. */
+        void expectRequest();
+
+        /** Keeps the run from ending, until the operator is at rest and an action has followed. */
+        void whenAtRest(Runnable action);
     }
 
     /**
-     * @param fault null to only list the writes
+     * @param fault null to only list the faults
      */
     public WriteFaultInjector(
-            TestCluster cluster,
-            GeneratedNames names,
-            Effects effects,
-            @Nullable Fault fault,
-            Duration quietPeriod) {
+            TestCluster cluster, Variation variation, Effects effects, @Nullable Fault fault) {
+        this.cluster = cluster;
         gateway = cluster.gateway();
-        store = cluster.store();
         timeline = cluster.timeline();
-        this.names = names;
+        names = new GeneratedNames(variation);
         this.effects = effects;
         this.fault = fault;
-        this.quietPeriod = quietPeriod;
     }
 
-    /** Starts to count writes. Earlier ones get no fault. */
-    public void arm() {
+    /**
+     * Starts to count writes. Earlier ones get no fault.
+     *
+     * @param older the revision for {@link FaultType#OLDER_STATE}
+     */
+    public void arm(long older) {
+        olderRevision = older;
         armed = true;
     }
 
-    /** Returns the faults that apply to the writes so far, except for the user's, in order. */
+    /** Returns the faults that apply so far, except for the user's, in order. */
     public List<Fault> points() {
         return List.copyOf(points);
     }
 
-    /** Returns whether the write of the fault has occurred. */
+    /** Returns whether the request of the fault has occurred. */
     public boolean hasInjected() {
         return injected.get();
     }
 
-    public boolean isRequestInFlight() {
-        return inFlight.get() > 0;
-    }
-
-    public boolean isCacheStale() {
-        return stale;
-    }
-
-    /**
-     * Returns whether the operator has made a request within the period, or is about to retry one.
-     */
-    public boolean isOperatorActive(Duration period) {
-        return retryExpected
-                || isRequestInFlight()
-                || System.nanoTime() - lastRequestNanos < period.toNanos();
-    }
-
     @Override
     public ApiResponse intercept(ClientRequest request, Next next) throws InterruptedException {
-        retryExpected = false;
-        inFlight.incrementAndGet();
-        try {
-            return serve(request, next);
-        } finally {
-            lastRequestNanos = System.nanoTime();
-            inFlight.decrementAndGet();
-        }
-    }
-
-    private ApiResponse serve(ClientRequest request, Next next) throws InterruptedException {
-        if (!request.isWrite()) {
-            return next.proceed();
-        }
-        if (request.resource().equals("leases")) {
+        if (request.isWrite() && request.resource().equals("leases")) {
             leases.add(
                     "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
                             .formatted(request.info().namespace(), request.name()));
@@ -142,13 +108,43 @@ public final class WriteFaultInjector implements RequestInterceptor {
         if (!armed) {
             return next.proceed();
         }
+        return request.isWrite() ? write(request, next) : read(request, next);
+    }
+
+    private ApiResponse read(ClientRequest request, Next next) throws InterruptedException {
+        if (!request.info().verb().equals("list")
+                || !request.request().query().first("resourceVersion").equals("0")) {
+            return next.proceed();
+        }
+        points.add(Fault.OLDER_STATE);
+        if (!Fault.OLDER_STATE.equals(fault) || olderRevision == 0) {
+            return next.proceed();
+        }
+        if (claim(Fault.OLDER_STATE)) {
+            var lag =
+                    gateway.watches().delay(WriteFaultInjector::isOperator, OpenWatches.INDEFINITE);
+            catchUpLater(() -> {
+                olderRevision = 0;
+                lag.run();
+            });
+        }
+        var query = new HashMap<>(request.request().query().values());
+        query.remove("limit");
+        query.put("resourceVersion", List.of(Long.toString(olderRevision)));
+        query.put("resourceVersionMatch", List.of("Exact"));
+        return gateway.call(
+                Caller.OPERATOR,
+                request.request().with(request.info(), new QueryParameters(query)));
+    }
+
+    private ApiResponse write(ClientRequest request, Next next) throws InterruptedException {
         var target = target(request);
         var write = new OperatorWrite(target, occurrences.getOrDefault(target, 0) + 1);
         if (fault != null && !injected.get() && fault.type().at(write).id().equals(fault.id())) {
-            return inject(fault.type(), write, request, next);
+            return inject(fault, request, next);
         }
         var applicable =
-                Stream.of(WriteFault.values()).filter(each -> isApplicable(each, request)).toList();
+                Stream.of(FaultType.values()).filter(each -> isApplicable(each, request)).toList();
         var response = next.proceed();
         if (request.author().hasWritten()) {
             var counted = new OperatorWrite(target, occurrences.merge(target, 1, Integer::sum));
@@ -156,13 +152,19 @@ public final class WriteFaultInjector implements RequestInterceptor {
                     response instanceof ApiResponse.Document document
                             && document.code() == HttpURLConnection.HTTP_CREATED;
             applicable.stream()
-                    .filter(each -> each != WriteFault.CONFLICT || !created)
+                    .filter(each ->
+                            !created
+                                    || (each != FaultType.CONFLICT
+                                            && each != FaultType.MISSED_EVENTS))
                     .forEach(each -> points.add(each.at(counted)));
         }
         return response;
     }
 
-    private List<String> target(ClientRequest request) {
+    private synchronized List<String> target(ClientRequest request) {
+        var added = timeline.since(namesPosition);
+        namesPosition += added.size();
+        names.add(added);
         var namespace = request.info().insideNamespace() ? request.info().namespace() : "default";
         var name = names.stable(request.name());
         return List.of(
@@ -171,12 +173,18 @@ public final class WriteFaultInjector implements RequestInterceptor {
                 namespace.equals("default") ? name : namespace + "/" + name);
     }
 
-    private boolean isApplicable(WriteFault fault, ClientRequest request) {
-        return switch (fault) {
+    private boolean isApplicable(FaultType type, ClientRequest request) {
+        return switch (type) {
             case RESTART_BEFORE, RESTART_AFTER, LOST_RESPONSE -> true;
-            case EDIT_DURING, DELETE_DURING -> false;
+            case EDIT_DURING, DELETE_DURING, OLDER_STATE -> false;
             case CONFLICT -> hasPrecondition(request);
             case STALE_CACHE -> !gateway.watches().matching(watchesOf(request)).isEmpty();
+            case MISSED_EVENTS ->
+                    WORKLOADS.contains(request.info().resource())
+                            && !request.info().subresource().equals("status")
+                            && !gateway.watches()
+                                    .matching(WriteFaultInjector::isOperator)
+                                    .isEmpty();
         };
     }
 
@@ -194,50 +202,60 @@ public final class WriteFaultInjector implements RequestInterceptor {
                                                         .equals("/metadata/resourceVersion"))));
     }
 
+    private static boolean isOperator(ClientRequest request) {
+        return request.caller().name().equals(Caller.OPERATOR);
+    }
+
     private static Predicate<ClientRequest> watchesOf(ClientRequest write) {
         return watch ->
-                watch.caller().name().equals(Caller.OPERATOR)
+                isOperator(watch)
                         && watch.info().resource().equals(write.info().resource())
                         && watch.info().apiGroup().equals(write.info().apiGroup());
     }
 
-    private ApiResponse inject(
-            WriteFault fault, OperatorWrite write, ClientRequest request, Next next)
+    private ApiResponse inject(Fault point, ClientRequest request, Next next)
             throws InterruptedException {
-        BooleanSupplier claim = () -> claim(fault.at(write));
-        return switch (fault) {
-            case RESTART_BEFORE -> claim.getAsBoolean() ? kill() : next.proceed();
+        return switch (point.type()) {
+            case RESTART_BEFORE -> claim(point) ? kill() : next.proceed();
             case CONFLICT -> {
-                if (claim.getAsBoolean()) {
+                if (claim(point)) {
                     touch(request.info());
                 }
                 yield next.proceed();
             }
             case EDIT_DURING, DELETE_DURING -> {
-                if (claim.getAsBoolean()) {
+                if (claim(point)) {
                     effects.interfere();
                 }
                 yield next.proceed();
             }
             case RESTART_AFTER, LOST_RESPONSE -> {
                 var response = next.proceed();
-                if (!request.author().hasWritten() || !claim.getAsBoolean()) {
+                if (!request.author().hasWritten() || !claim(point)) {
                     yield response;
                 }
-                if (fault == WriteFault.LOST_RESPONSE) {
-                    retryExpected = true;
+                if (point.type() == FaultType.LOST_RESPONSE) {
+                    effects.expectRequest();
                     throw new ResponseLostException();
                 }
                 yield kill();
             }
-            case STALE_CACHE -> withStaleCache(request, next, claim);
+            case STALE_CACHE -> withoutEvents(point, request, next, watchesOf(request), () -> {});
+            case MISSED_EVENTS ->
+                    withoutEvents(
+                            point,
+                            request,
+                            next,
+                            WriteFaultInjector::isOperator,
+                            this::expireWatches);
+            case OLDER_STATE -> next.proceed();
         };
     }
 
     private boolean claim(Fault point) {
         boolean first = injected.compareAndSet(false, true);
         if (first) {
-            timeline.note(Caller.OPERATOR, "FAULT: " + point.description());
+            timeline.note(Caller.OPERATOR, Fault.NOTE + point.description());
         }
         return first;
     }
@@ -267,44 +285,44 @@ public final class WriteFaultInjector implements RequestInterceptor {
                         ? info.path()
                         : info.path().substring(0, info.path().lastIndexOf('/'));
         try {
-            store.rewrite(Json.text(gateway.get(path), "metadata", "uid"));
+            cluster.store().rewrite(Json.text(gateway.get(path), "metadata", "uid"));
         } catch (ApiException absent) {
             timeline.note(Caller.OPERATOR, "the conflicting write failed: " + absent.getMessage());
         }
     }
 
-    /** Withholds the events of the written resource, while the operator reacts to all others. */
-    private ApiResponse withStaleCache(ClientRequest request, Next next, BooleanSupplier claim)
+    /** Withholds the events of some watches from a write on, until the operator is at rest. */
+    private ApiResponse withoutEvents(
+            Fault point,
+            ClientRequest request,
+            Next next,
+            Predicate<ClientRequest> watches,
+            Runnable beforeCatchingUp)
             throws InterruptedException {
-        var lag = gateway.watches().delay(watchesOf(request), OpenWatches.INDEFINITE);
+        var lag = gateway.watches().delay(watches, OpenWatches.INDEFINITE);
         try {
             return next.proceed();
         } finally {
-            if (request.author().hasWritten() && claim.getAsBoolean()) {
-                stale = true;
-                BlockingIoThreads.builder().name("kaptan-stale-cache").start(() -> catchUp(lag));
+            if (request.author().hasWritten() && claim(point)) {
+                catchUpLater(() -> {
+                    beforeCatchingUp.run();
+                    lag.run();
+                });
             } else {
                 lag.run();
             }
         }
     }
 
-    /** Delivers the withheld events once the operator has made no request for the quiet period. */
-    private void catchUp(Runnable lag) {
-        long end = System.nanoTime() + MAX_STALE_PERIODS * quietPeriod.toNanos();
-        lastRequestNanos = System.nanoTime();
-        try {
-            for (long wait = quietPeriod.toNanos();
-                    wait > 0 && System.nanoTime() - end < 0;
-                    wait = lastRequestNanos + quietPeriod.toNanos() - System.nanoTime()) {
-                TimeUnit.NANOSECONDS.sleep(wait);
-            }
+    private void catchUpLater(Runnable catchUp) {
+        effects.whenAtRest(() -> {
             timeline.note(Caller.OPERATOR, "the cache catches up");
-        } catch (InterruptedException closing) {
-            Thread.currentThread().interrupt();
-        } finally {
-            lag.run();
-            stale = false;
-        }
+            catchUp.run();
+        });
+    }
+
+    private void expireWatches() {
+        effects.expectRequest();
+        gateway.watches().matching(WriteFaultInjector::isOperator).forEach(WatchRelay::expire);
     }
 }

@@ -1,4 +1,4 @@
-/** Lists an operator's writes, and injects one fault at one of them. */
+/** Lists the faults that apply to an operator's requests, and injects one of them. */
 @NullMarked
 package dev.kaptan.exploration.fault;
 

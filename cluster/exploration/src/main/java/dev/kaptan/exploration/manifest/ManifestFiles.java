@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Reads files and directories. A directory with a kustomization contributes the resources that it
  * lists. Of its transformations, only the conversion settings of CRDs are applied.
  */
-final class ManifestFiles {
+public final class ManifestFiles {
 
     private static final Pattern MANIFEST = Pattern.compile(".*\\.(ya?ml|json)");
     private static final Pattern KUSTOMIZE_FILE =
@@ -39,7 +39,7 @@ final class ManifestFiles {
      * @throws IOException if a path cannot be read
      * @throws ManifestException if a file is not a manifest; the message names the line
      */
-    static List<Manifest> read(List<Path> paths) throws IOException {
+    public static List<Manifest> read(List<Path> paths) throws IOException {
         var files = new ManifestFiles();
         for (var path : paths) {
             files.add(path);
@@ -47,19 +47,28 @@ final class ManifestFiles {
         return files.found;
     }
 
+    /**
+     * Returns the objects of one file.
+     *
+     * @throws ManifestException if it is not a manifest
+     */
+    public static List<Manifest> parse(String source, String text) {
+        return ManifestParser.parse(source, text).stream()
+                .map(each ->
+                        new Manifest(
+                                source,
+                                (ObjectNode)
+                                        Json.parse(
+                                                ModelSerialization.SHARED.asJson(each.object()))))
+                .toList();
+    }
+
     private void add(Path path) throws IOException {
         if (!visited.add(path.toRealPath())) {
             return;
         }
         if (!Files.isDirectory(path)) {
-            for (var each : ManifestParser.parse(path.toString(), Files.readString(path))) {
-                found.add(
-                        new Manifest(
-                                path,
-                                (ObjectNode)
-                                        Json.parse(
-                                                ModelSerialization.SHARED.asJson(each.object()))));
-            }
+            found.addAll(parse(path.toString(), Files.readString(path)));
             return;
         }
         var kustomization = kustomization(path);

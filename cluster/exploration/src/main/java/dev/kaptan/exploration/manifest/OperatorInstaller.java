@@ -1,20 +1,21 @@
 package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.exploration.run.RunFailure;
-import dev.kaptan.exploration.run.UserClient;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.cluster.UserClient;
+import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.service.CpuQuota;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ public record OperatorInstaller(
         OperatorManifests manifests, String webhookUrl, String authorityPem) {
 
     private static final Duration TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(30));
+    private static final String JSON = "application/json";
     private static final Set<String> BUILT_IN_NAMESPACES =
             Set.of("default", "kube-system", "kube-public", "kube-node-lease");
 
@@ -36,11 +38,40 @@ public record OperatorInstaller(
     }
 
     /**
-     * Creates the namespaces, CRDs, roles, further objects and webhook configurations.
+     * Creates the namespaces, CRDs, roles, further objects, the operator's Pod and the webhook
+     * configurations.
      *
-     * @throws RunFailure if the API server rejects one
+     * @throws IllegalArgumentException if the API server rejects one
      */
     public void install(TestCluster cluster) {
+        var user = new UserClient(cluster);
+        cluster.installCrds(manifests.crds(), () -> createCrds(user), this::routeConversion);
+        installObjects(cluster);
+        installAccount(cluster.gateway());
+        var deployment = manifests.deployment();
+        if (deployment != null) {
+            for (var each :
+                    deployment.objects(manifests.namespace(), manifests.roles().account())) {
+                each.create(user);
+                cluster.awaitIdle(TIMEOUT);
+            }
+        }
+        manifests
+                .webhooks()
+                .forEach(each ->
+                        each.with(configuration ->
+                                        Json.objectsAt(configuration, "webhooks")
+                                                .forEach(this::route))
+                                .create(user));
+        cluster.awaitIdle(TIMEOUT);
+    }
+
+    /**
+     * Creates only the namespaces, roles and further objects, in a cluster that has the CRDs.
+     *
+     * @throws IllegalArgumentException if the API server rejects one
+     */
+    public void installObjects(TestCluster cluster) {
         var user = new UserClient(cluster);
         var objects =
                 OperatorManifests.distinct(
@@ -52,32 +83,67 @@ public record OperatorInstaller(
                 .forEach(each -> each.create(user));
         Stream.concat(
                         Stream.of(manifests.namespace()),
-                        Stream.concat(objects.stream(), manifests.samples().stream())
+                        Stream.concat(objects.stream(), manifests.allSamples().stream())
                                 .map(Manifest::namespace))
                 .distinct()
                 .filter(name ->
                         !name.isEmpty()
                                 && !isBuiltIn(name)
                                 && namespaces.stream().noneMatch(each -> each.name().equals(name)))
-                .forEach(cluster::createNamespace);
-        cluster.installCrds(manifests.crds(), () -> createCrds(user), this::routeConversion);
+                .forEach(name -> createNamespace(cluster, name));
         objects.stream()
                 .filter(each -> !namespaces.contains(each))
                 .forEach(each -> each.create(user));
-        manifests
-                .webhooks()
-                .forEach(each ->
-                        each.with(configuration ->
-                                        Json.objectsAt(configuration, "webhooks")
-                                                .forEach(this::route))
-                                .create(user));
-        cluster.awaitIdle(TIMEOUT);
+    }
+
+    private static void createNamespace(TestCluster cluster, String name) {
+        try {
+            cluster.createNamespace(name);
+        } catch (ApiException rejection) {
+            if (rejection.code() != HttpURLConnection.HTTP_CONFLICT) { // a test has created it
+                throw new IllegalArgumentException(rejection.getMessage(), rejection);
+            }
+        }
     }
 
     private List<String> createCrds(UserClient user) {
         manifests.crds().forEach(crd -> crd.with(this::routeConversion).create(user));
         manifests.crds().forEach(crd -> awaitServed(crd, user));
         return manifests.crds().stream().map(Manifest::name).toList();
+    }
+
+    /**
+     * Without roles, the operator is an administrator also with the token of its ServiceAccount.
+     */
+    private void installAccount(ClusterGateway gateway) {
+        var name = manifests.roles().account();
+        var account = Json.object().put("apiVersion", "v1").put("kind", "ServiceAccount");
+        account.putObject("metadata").put("name", name).put("namespace", manifests.namespace());
+        if (!name.equals("default") && new Manifest("", account).among(manifests.setup()) == null) {
+            gateway.send(
+                    "POST",
+                    "/api/v1/namespaces/" + manifests.namespace() + "/serviceaccounts",
+                    JSON,
+                    account.toString());
+        }
+        if (manifests.roles().objects().isEmpty()) {
+            var binding =
+                    Json.object()
+                            .put("apiVersion", "rbac.authorization.k8s.io/v1")
+                            .put("kind", "ClusterRoleBinding");
+            binding.putObject("metadata").put("name", "kaptan:operator");
+            binding.putObject("roleRef").put("kind", "ClusterRole").put("name", "cluster-admin");
+            binding.putArray("subjects")
+                    .addObject()
+                    .put("kind", "ServiceAccount")
+                    .put("name", name)
+                    .put("namespace", manifests.namespace());
+            gateway.send(
+                    "POST",
+                    "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings",
+                    JSON,
+                    binding.toString());
+        }
     }
 
     private void routeConversion(ObjectNode crd) {
@@ -103,18 +169,24 @@ public record OperatorInstaller(
 
     private static void awaitServed(Manifest crd, UserClient user) {
         var spec = crd.object().path("spec");
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+
         for (var version : Json.objectsAt(spec, "versions")) {
             var apiVersion = Json.text(spec, "group") + "/" + Json.text(version, "name");
-            while (version.path("served").asBoolean(false)
-                    && user.resource(apiVersion, Json.text(spec, "names", "kind")).isEmpty()) {
-                if (System.nanoTime() - end > 0) {
-                    throw new RunFailure(
-                            RunFailure.Reason.REJECTED,
-                            "%s: %s was not established; another CRD may have the same names"
-                                    .formatted(crd.file(), crd.name()));
-                }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            if (version.path("served").asBoolean(false)
+                    && !IdleWait.poll(
+                                    () ->
+                                            user.resource(
+                                                                    apiVersion,
+                                                                    Json.text(
+                                                                            spec, "names", "kind"))
+                                                            .isEmpty()
+                                                    ? List.of(crd.name())
+                                                    : List.of(),
+                                    TIMEOUT)
+                            .isEmpty()) {
+                throw new IllegalArgumentException(
+                        "%s: %s was not established; another CRD may have the same names"
+                                .formatted(crd.source(), crd.name()));
             }
         }
     }

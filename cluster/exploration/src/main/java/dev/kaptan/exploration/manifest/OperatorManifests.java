@@ -2,14 +2,11 @@ package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.client.manifest.ManifestException;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,15 +22,19 @@ import java.util.stream.Stream;
  * @param namespace the namespace of the operator, and of objects that specify none
  * @param setup the objects that exist before the operator starts
  * @param samples the objects that the scenarios create, edit and delete
+ * @param sequence all samples after each of the edits that the user has chosen
  * @param webhooks the webhook configurations, which still point at a Service
+ * @param deployment how a cluster would run the operator; null if that is unknown
  */
 public record OperatorManifests(
         String namespace,
         List<Manifest> crds,
         List<Manifest> setup,
         List<Manifest> samples,
+        List<List<Manifest>> sequence,
         OperatorRoles roles,
-        List<Manifest> webhooks) {
+        List<Manifest> webhooks,
+        @Nullable OperatorDeployment deployment) {
 
     static final String CRD = "CustomResourceDefinition";
 
@@ -41,58 +42,106 @@ public record OperatorManifests(
     private static final String NAMESPACE = "explore";
 
     /**
-     * The files and directories of each option.
+     * The objects of each option.
      *
-     * @param namespace null for that of the first sample, or else {@code explore}
+     * @param then later versions of the samples, and further ones, for each edit
+     * @param namespace null for that of the Deployment or the first sample, or else {@code explore}
      */
     public record Sources(
-            List<Path> crds,
-            List<Path> setup,
-            List<Path> samples,
-            List<Path> rbac,
-            List<Path> webhooks,
+            List<Manifest> crds,
+            List<Manifest> setup,
+            List<Manifest> samples,
+            List<List<Manifest>> then,
+            List<Manifest> rbac,
+            List<Manifest> webhooks,
+            List<Manifest> deployment,
             @Nullable String namespace) {}
 
     /**
-     * Reads all files. If some samples are custom resources, the others become part of the setup.
+     * Sorts and places the objects. If some samples are custom resources, the others become part of
+     * the setup.
      *
      * @throws IllegalArgumentException if an option has no object of its kind, or a kind is unknown
-     * @throws ManifestException if a file is malformed
      */
-    public static OperatorManifests read(Sources sources) throws IOException {
+    public static OperatorManifests of(Sources sources) {
         var crds = only(CRD, "--crds", sources.crds());
-        var applied = ManifestFiles.read(sources.samples());
-        if (applied.isEmpty() && !sources.samples().isEmpty()) {
-            throw new IllegalArgumentException("--apply has no objects");
-        }
+        var deployment =
+                sources.deployment().isEmpty()
+                        ? null
+                        : OperatorDeployment.among(sources.deployment());
         var namespace =
-                Objects.requireNonNullElse(
-                        sources.namespace(),
-                        applied.stream()
-                                .map(Manifest::namespace)
-                                .filter(each -> !each.isEmpty())
-                                .findFirst()
-                                .orElse(NAMESPACE));
-        boolean custom = applied.stream().anyMatch(each -> definition(crds, each).isPresent());
+                Objects.requireNonNullElseGet(
+                        sources.namespace(), () -> namespace(sources, deployment));
+        boolean custom =
+                sources.samples().stream().anyMatch(each -> definition(crds, each).isPresent());
         var byRole =
-                applied.stream()
+                sources.samples().stream()
                         .collect(
                                 Collectors.partitioningBy(
                                         each -> !custom || definition(crds, each).isPresent()));
-        var setup = new ArrayList<>(ManifestFiles.read(sources.setup()));
+        var setup = new ArrayList<>(sources.setup());
         setup.addAll(byRole.getOrDefault(false, List.of()));
+        sources.deployment().stream()
+                .filter(each -> each.kind().matches("Namespace|ConfigMap|Secret|Service"))
+                .map(each -> inNamespace(each, namespace))
+                .forEach(setup::add);
+        var samples = placed(byRole.getOrDefault(true, List.of()), crds, namespace);
+        var account = deployment == null ? "operator" : deployment.account();
         return new OperatorManifests(
                 namespace,
                 crds,
                 placed(setup, crds, namespace),
-                placed(byRole.getOrDefault(true, List.of()), crds, namespace),
+                samples,
+                sequence(
+                        samples,
+                        sources.then().stream()
+                                .map(each -> placed(each, crds, namespace))
+                                .toList()),
                 sources.rbac().isEmpty()
-                        ? OperatorRoles.NONE
-                        : OperatorRoles.of(ManifestFiles.read(sources.rbac()), namespace),
+                        ? OperatorRoles.none(account)
+                        : OperatorRoles.of(sources.rbac(), namespace, account),
                 only(
                         "(Mutating|Validating)WebhookConfiguration",
                         crds.stream().anyMatch(OperatorManifests::converts) ? null : "--webhooks",
-                        sources.webhooks()));
+                        sources.webhooks()),
+                deployment);
+    }
+
+    /** An operator that can see only its own namespace moves to that of the samples. */
+    private static String namespace(Sources sources, @Nullable OperatorDeployment deployment) {
+        var own = Stream.ofNullable(deployment).map(each -> each.manifest().namespace());
+        var ofSamples = sources.samples().stream().map(Manifest::namespace);
+        boolean confined =
+                (deployment != null && deployment.watchesOwnNamespace())
+                        || (!sources.rbac().isEmpty()
+                                && sources.rbac().stream()
+                                        .noneMatch(each -> each.kind().equals("ClusterRole")));
+        return (confined ? Stream.concat(ofSamples, own) : Stream.concat(own, ofSamples))
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse(NAMESPACE);
+    }
+
+    private static List<List<Manifest>> sequence(
+            List<Manifest> samples, List<List<Manifest>> edits) {
+        var sequence = new ArrayList<List<Manifest>>();
+        for (var edit : edits) {
+            var before = sequence.isEmpty() ? samples : sequence.getLast();
+            sequence.add(
+                    distinct(
+                            Stream.concat(
+                                    before.stream()
+                                            .map(each ->
+                                                    Objects.requireNonNullElse(
+                                                            each.among(edit), each)),
+                                    edit.stream())));
+        }
+        return sequence;
+    }
+
+    /** Returns each object that a scenario creates, once. */
+    public List<Manifest> allSamples() {
+        return sequence.isEmpty() ? samples : sequence.getLast();
     }
 
     /** Returns whether the cluster calls the operator, for admission or for conversion. */
@@ -108,13 +157,9 @@ public record OperatorManifests(
     /**
      * @param option for the error if there is no such object; null if that is no error
      */
-    private static List<Manifest> only(String kinds, @Nullable String option, List<Path> paths)
-            throws IOException {
-        var found =
-                ManifestFiles.read(paths).stream()
-                        .filter(each -> each.kind().matches(kinds))
-                        .toList();
-        if (option != null && found.isEmpty() && !paths.isEmpty()) {
+    private static List<Manifest> only(String kinds, @Nullable String option, List<Manifest> all) {
+        var found = all.stream().filter(each -> each.kind().matches(kinds)).toList();
+        if (option != null && found.isEmpty() && !all.isEmpty()) {
             throw new IllegalArgumentException(
                     option + " has no " + kinds.replaceAll("\\(.*\\)", ""));
         }
@@ -124,10 +169,7 @@ public record OperatorManifests(
     /** Keeps the first of several manifests for one object, such as a sample for each version. */
     static List<Manifest> distinct(Stream<Manifest> manifests) {
         var seen = new HashSet<List<String>>();
-        return manifests
-                .filter(each ->
-                        seen.add(List.of(each.group(), each.kind(), each.namespace(), each.name())))
-                .toList();
+        return manifests.filter(each -> seen.add(each.identity())).toList();
     }
 
     private static List<Manifest> placed(
@@ -176,7 +218,7 @@ public record OperatorManifests(
                                 new IllegalArgumentException(
                                         "%s: no matches for kind \"%s\" in version \"%s\"; add its CRD with --crds"
                                                 .formatted(
-                                                        manifest.file(),
+                                                        manifest.source(),
                                                         manifest.kind(),
                                                         apiVersion)));
     }

@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.User;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,23 +16,27 @@ import java.util.stream.Stream;
 /**
  * The roles that an operator ships, bound to its ServiceAccount in the namespace of the run.
  *
+ * @param account the name of the ServiceAccount
  * @param user the administrator if there are no roles
  * @param objects the roles and bindings
  * @param rules the rules of the roles that are bound to the operator
  */
-public record OperatorRoles(User user, List<Manifest> objects, List<PolicyRule> rules) {
-
-    static final OperatorRoles NONE =
-            new OperatorRoles(InMemoryApiServer.ADMINISTRATOR, List.of(), List.of());
+public record OperatorRoles(
+        String account, User user, List<Manifest> objects, List<PolicyRule> rules) {
 
     private static final String GROUP = "rbac.authorization.k8s.io";
 
+    static OperatorRoles none(String account) {
+        return new OperatorRoles(account, InMemoryApiServer.ADMINISTRATOR, List.of(), List.of());
+    }
+
     /**
-     * The operator is the ServiceAccount with the most bindings. Without any, it gets all roles.
+     * The operator is the preferred ServiceAccount if that has a binding, or else the one with the
+     * most. Without any, it gets all roles.
      *
      * @throws IllegalArgumentException if there is no role
      */
-    static OperatorRoles of(List<Manifest> manifests, String namespace) {
+    static OperatorRoles of(List<Manifest> manifests, String namespace, String preferred) {
         var roles =
                 manifests.stream().filter(each -> each.kind().matches("(Cluster)?Role")).toList();
         if (roles.isEmpty()) {
@@ -49,10 +54,13 @@ public record OperatorRoles(User user, List<Manifest> objects, List<PolicyRule> 
                                         name -> name, LinkedHashMap::new, Collectors.counting()))
                         .entrySet()
                         .stream()
-                        .max(Map.Entry.comparingByValue())
+                        .max(
+                                Comparator.comparing((Map.Entry<String, Long> each) ->
+                                                each.getKey().equals(preferred))
+                                        .thenComparing(Map.Entry::getValue))
                         .map(Map.Entry::getKey)
                         .orElse(null);
-        var name = Objects.requireNonNullElse(account, "operator");
+        var name = Objects.requireNonNullElse(account, preferred);
         var bindings =
                 (account == null
                                 ? roles.stream().map(OperatorRoles::bindingOf)
@@ -77,7 +85,7 @@ public record OperatorRoles(User user, List<Manifest> objects, List<PolicyRule> 
                 Stream.concat(roles.stream(), bindings.stream())
                         .flatMap(each -> placed(each, namespace))
                         .toList();
-        return new OperatorRoles(User.serviceAccount(namespace, name), objects, rules);
+        return new OperatorRoles(name, User.serviceAccount(namespace, name), objects, rules);
     }
 
     private static Stream<String> serviceAccounts(Manifest binding) {
@@ -94,7 +102,7 @@ public record OperatorRoles(User user, List<Manifest> objects, List<PolicyRule> 
                 .put("apiGroup", GROUP)
                 .put("kind", role.kind())
                 .put("name", role.name());
-        return new Manifest(role.file(), binding);
+        return new Manifest(role.source(), binding);
     }
 
     private static boolean binds(Manifest binding, Manifest role) {

@@ -3,8 +3,10 @@ package dev.kaptan.exploration.process;
 import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.run.OperatorInstance;
-import dev.kaptan.exploration.run.RunFailure;
+import dev.kaptan.observation.cluster.Poller;
+import dev.kaptan.service.MonotonicClock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +14,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -26,20 +29,20 @@ final class OperatorProcess implements OperatorInstance {
      */
     private static final int MAX_START_TIMEOUTS = 30;
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-
+    private final ProcessTestbed testbed;
     private final ProcessTestbeds shared;
     private final RequestHandler handler;
-    private final OutputTail output;
+
     private final Set<String> requested = ConcurrentHashMap.newKeySet();
-    private volatile long progressAt;
+    private final Poller poller = new Poller(new MonotonicClock());
+    private volatile Instant progressAt = poller.instant();
     private @Nullable ProcessTree tree;
     private volatile boolean killed;
 
-    OperatorProcess(ProcessTestbeds shared, RequestHandler handler, OutputTail output) {
-        this.shared = shared;
+    OperatorProcess(ProcessTestbed testbed, RequestHandler handler) {
+        this.testbed = testbed;
+        shared = testbed.shared;
         this.handler = handler;
-        this.output = output;
     }
 
     @Override
@@ -56,20 +59,24 @@ final class OperatorProcess implements OperatorInstance {
                                                         requested.isEmpty()
                                                                 ? " before its first request"
                                                                 : "")));
-        long startedAt = System.nanoTime();
+        var startedAt = poller.instant();
         progressAt = startedAt;
         var settings = shared.settings;
         while (!killed && !exit.isDone() && !isReady()) {
-            if (started.isBusy()) {
-                progressAt = System.nanoTime();
+
+            if (hasPassed(settings.quietPeriod(), progressAt) && started.isBusy()) {
+                progressAt = poller.instant();
             }
-            if (System.nanoTime() - progressAt
-                            > settings.timeout().plus(settings.longQuietPeriod()).toNanos()
-                    || System.nanoTime() - startedAt
-                            > settings.timeout().multipliedBy(MAX_START_TIMEOUTS).toNanos()) {
+            if (hasPassed(settings.timeout().plus(settings.longQuietPeriod()), progressAt)
+                    || hasPassed(settings.timeout().multipliedBy(MAX_START_TIMEOUTS), startedAt)) {
                 throw new RunFailure(RunFailure.Reason.DOES_NOT_START, whyNotReady());
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            try {
+                poller.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException("the exploration was stopped");
+            }
         }
         if (exit.isDone()) {
             throw exit.join();
@@ -93,9 +100,7 @@ final class OperatorProcess implements OperatorInstance {
             if (killed) {
                 throw new IOException("it was killed");
             }
-            tree =
-                    shared.operatorSandbox.start(
-                            shared.program.command(), shared.kubeconfig(this::handle), output);
+            tree = testbed.launch(this::handle);
             return tree;
         } catch (IOException e) {
             throw new RunFailure(
@@ -109,7 +114,7 @@ final class OperatorProcess implements OperatorInstance {
         try {
             var info = exchange.context().info();
             if (requested.add(info.verb() + " " + info.resource() + "." + info.apiGroup())) {
-                progressAt = System.nanoTime();
+                progressAt = poller.instant();
             }
         } catch (ApiException malformed) {
             // The handler responds with the error.
@@ -131,8 +136,22 @@ final class OperatorProcess implements OperatorInstance {
                         ? shared.settings.longQuietPeriod()
                         : shared.settings.timeout();
         return !requested.isEmpty()
-                && (watching || System.nanoTime() - progressAt > silence.toNanos())
-                && (!shared.hasWebhooks() || isListening(shared.program.webhookPort()));
+                && (watching || hasPassed(silence, progressAt))
+                && !lacksWebhookServer();
+    }
+
+    private boolean hasPassed(Duration period, Instant since) {
+        return poller.instant().isAfter(since.plus(period));
+    }
+
+    /** A port that pasta forwards accepts connections even if nothing listens behind it. */
+    private boolean lacksWebhookServer() {
+        var network = testbed.lane.network();
+        int port = shared.program.webhookPort();
+        return shared.manifests.hasWebhooks()
+                && !(network == null
+                        ? isListening(port)
+                        : network.holder().portsInNamespace().contains(port));
     }
 
     static boolean isListening(int port) {
@@ -148,7 +167,7 @@ final class OperatorProcess implements OperatorInstance {
             return "The operator never connected. It must use the kubeconfig that KUBECONFIG names;"
                     + " in its arguments, {kubeconfig} stands for that file.";
         }
-        return shared.hasWebhooks() && !isListening(shared.program.webhookPort())
+        return lacksWebhookServer()
                 ? "The operator serves no webhooks on 127.0.0.1:%d. Set --webhook-port, or leave out --webhooks and the conversion of the CRDs."
                         .formatted(shared.program.webhookPort())
                 : "The operator did not finish starting.";
@@ -163,7 +182,8 @@ final class OperatorProcess implements OperatorInstance {
     public synchronized void kill() {
         killed = true;
         if (tree != null) {
-            shared.operatorSandbox.kill(tree);
+            shared.learnPorts(tree);
+            testbed.lane.operator().kill(tree);
         }
     }
 

@@ -16,13 +16,17 @@ import java.util.stream.Stream;
  * @param webhookPort where the operator serves its webhooks on 127.0.0.1, if it has any
  * @param certificateDirectory where it reads their certificate; null for controller-runtime's
  *     default
+ * @param jobs the most runs that take place at once
  */
 public record OperatorProgram(
         List<String> command,
         @Nullable String test,
         Duration testTimeout,
         int webhookPort,
-        @Nullable Path certificateDirectory) {
+        @Nullable Path certificateDirectory,
+        int jobs) {
+    /** Stands for the arguments of the operator's Deployment. */
+    static final String ARGUMENTS = "{args}";
 
     /**
      * @throws IllegalArgumentException if a command names the user's own kubeconfig
@@ -32,6 +36,9 @@ public record OperatorProgram(
         if (command.isEmpty()) {
             throw new IllegalArgumentException(
                     "the operator's command is missing; put it after --");
+        }
+        if (jobs < 1) {
+            throw new IllegalArgumentException("--jobs must be at least 1");
         }
         var own =
                 Stream.concat(
@@ -54,5 +61,18 @@ public record OperatorProgram(
                                 .formatted(word));
             }
         }
+    }
+
+    /**
+     * Returns the command with the arguments of a Deployment, unless it has others and no place for
+     * them.
+     */
+    List<String> with(List<String> arguments) {
+        return command.size() == 1
+                ? Stream.concat(command.stream(), arguments.stream()).toList()
+                : command.stream()
+                        .flatMap(each ->
+                                each.equals(ARGUMENTS) ? arguments.stream() : Stream.of(each))
+                        .toList();
     }
 }

@@ -1,6 +1,9 @@
 package dev.kaptan.exploration.process;
 
 import dev.kaptan.service.GuardedProcess;
+import dev.kaptan.service.MonotonicClock;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.File;
 import java.io.IOException;
@@ -8,11 +11,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A process with everything that it starts. On Linux, a variable in the environment also finds the
@@ -28,12 +35,14 @@ final class ProcessTree {
     /** A tree that uses less of one CPU than one part in this many is idle. */
     private static final int BUSY_DIVISOR = 4;
 
+    private static final InstantSource CLOCK = new MonotonicClock();
+
     private final GuardedProcess guarded;
     private final Process process;
     private final Thread reader;
     private final Set<ProcessHandle> members = new HashSet<>();
-    private long scannedAt = System.nanoTime();
-    private long sampledAt = System.nanoTime();
+    private Instant scannedAt = CLOCK.instant();
+    private Instant sampledAt = scannedAt;
     private long cpuNanos;
     private boolean busy = true;
     private boolean killed;
@@ -68,20 +77,20 @@ final class ProcessTree {
      * Waiting for one counts too, so that a busy host does not make them look idle.
      */
     synchronized boolean isBusy() {
-        long now = System.nanoTime();
-        if (now - scannedAt > SCAN_INTERVAL.toNanos()) {
+        var now = CLOCK.instant();
+        if (now.isAfter(scannedAt.plus(SCAN_INTERVAL))) {
             process.descendants().forEach(members::add);
             members.removeIf(each -> !each.isAlive());
             scannedAt = now;
         }
-        if (now - sampledAt > CPU_SAMPLE_INTERVAL.toNanos()) {
+        if (now.isAfter(sampledAt.plus(CPU_SAMPLE_INTERVAL))) {
             long used =
                     members.stream()
                             .mapToLong(each ->
                                     each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()
                                             + runQueueNanos(each))
                             .sum();
-            busy = (used - cpuNanos) * BUSY_DIVISOR > now - sampledAt;
+            busy = (used - cpuNanos) * BUSY_DIVISOR > Duration.between(sampledAt, now).toNanos();
             cpuNanos = used;
             sampledAt = now;
         }
@@ -101,6 +110,68 @@ final class ProcessTree {
         return nanos;
     }
 
+    long pid() {
+        return process.pid();
+    }
+
+    /**
+     * Returns the TCP ports on which anything listens in the network namespace of the first
+     * process.
+     */
+    Set<Integer> portsInNamespace() {
+        return portsInNamespaceOf(process.toHandle());
+    }
+
+    static Set<Integer> portsInNamespaceOf(ProcessHandle any) {
+        return listeners(any).map(Listener::port).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the TCP ports on which the processes listen, or null without Linux's {@code /proc}.
+     */
+    synchronized @Nullable Set<Integer> ports() {
+        if (!new File("/proc/self/net/tcp").exists()) {
+            return null;
+        }
+        var sockets =
+                Stream.concat(members.stream(), process.descendants())
+                        .flatMap(ProcessTree::openFiles)
+                        .collect(Collectors.toSet());
+        return listeners(process.toHandle())
+                .filter(each -> sockets.contains("socket:[" + each.inode + "]"))
+                .map(Listener::port)
+                .collect(Collectors.toSet());
+    }
+
+    private record Listener(int port, String inode) {}
+
+    /**
+     * @see <a href="https://docs.kernel.org/networking/proc_net_tcp.html">The columns</a>
+     */
+    private static Stream<Listener> listeners(ProcessHandle any) {
+        return Stream.of("net/tcp", "net/tcp6")
+                .flatMap(file -> procFile(any, file).lines())
+                .filter(line -> line.contains(":0000 0A "))
+                .map(line -> line.strip().split(" +", -1))
+                .map(columns ->
+                        new Listener(
+                                Integer.parseInt(
+                                        columns[1].substring(columns[1].indexOf(':') + 1), 16),
+                                columns[9]));
+    }
+
+    private static Stream<String> openFiles(ProcessHandle member) {
+        var descriptors = new File("/proc/" + member.pid() + "/fd").listFiles();
+        return Stream.of(descriptors == null ? new File[0] : descriptors)
+                .map(each -> {
+                    try {
+                        return Files.readSymbolicLink(each.toPath()).toString();
+                    } catch (IOException closed) {
+                        return "";
+                    }
+                });
+    }
+
     /** Sends SIGKILL to all processes, until none is left. */
     synchronized void kill() {
         if (killed) {
@@ -109,8 +180,8 @@ final class ProcessTree {
         killed = true;
         process.descendants().forEach(members::add);
         members.forEach(ProcessHandle::destroyForcibly);
-        long end = System.nanoTime() + KILL_TIMEOUT.toNanos();
-        while (System.nanoTime() - end < 0) {
+        var end = CLOCK.instant().plus(KILL_TIMEOUT);
+        while (CLOCK.instant().isBefore(end)) {
             ProcessHandle.allProcesses().filter(this::isMarked).forEach(members::add);
             members.removeIf(each -> !isRunning(each));
             if (members.isEmpty()) {

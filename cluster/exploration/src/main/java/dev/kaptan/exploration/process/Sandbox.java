@@ -1,9 +1,6 @@
 package dev.kaptan.exploration.process;
 
 import dev.kaptan.runtime.host.FileTrees;
-import dev.kaptan.service.DurableFiles;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +8,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -31,17 +27,11 @@ final class Sandbox implements AutoCloseable {
     private final Path kubeconfig = home.resolve(".kube/config");
     private final Path temporary = root.resolve("tmp");
     private final Set<ProcessTree> running = new HashSet<>();
-    private final Path certificates;
-    private final Set<Path> written = new HashSet<>();
     private boolean closed;
 
-    /**
-     * @param certificates null for the directory in which controller-runtime looks by default
-     */
-    Sandbox(@Nullable Path certificates) throws IOException {
-        this.certificates =
-                Objects.requireNonNullElse(
-                        certificates, temporary.resolve("k8s-webhook-server/serving-certs"));
+    Sandbox() throws IOException {
+        Files.createDirectories(root.resolve("run"));
+        Files.createDirectories(serviceAccount());
         Files.createDirectories(kubeconfig.getParent());
         var own = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
         if (Files.isDirectory(own) && Files.isReadable(own)) {
@@ -54,37 +44,44 @@ final class Sandbox implements AutoCloseable {
         }
     }
 
-    /** Empties the temporary directory for a new run, and writes the files of a certificate. */
-    synchronized void reset(Map<String, String> files) throws IOException {
+    /** Returns the directory that {@link Namespaces#withServiceAccount} needs. */
+    Path root() {
+        return root;
+    }
+
+    Path serviceAccount() {
+        return root.resolve("serviceaccount");
+    }
+
+    /** Returns the program's TMPDIR. */
+    Path temporary() {
+        return temporary;
+    }
+
+    /** Empties the temporary directory for a new run. */
+    synchronized void reset() throws IOException {
         requireOpen();
         FileTrees.delete(temporary);
         Files.createDirectories(temporary);
-        Files.createDirectories(certificates);
-        for (var file : files.entrySet()) {
-            var target = certificates.resolve(file.getKey());
-            if (Files.exists(target) && !written.contains(target)) {
-                throw new IllegalArgumentException(
-                        target + " exists; move it away, or choose another --webhook-cert-dir");
-            }
-            written.add(target);
-            DurableFiles.write(target, file.getValue(), DurableFiles.Mode.PRIVATE);
-        }
     }
 
-    /** Starts a command, in which {@code {kubeconfig}} and {@code {certs}} stand for paths. */
-    synchronized ProcessTree start(List<String> command, String kubeconfigText, OutputTail output)
+    /** Starts a command, in which {@code {kubeconfig}} stands for a path. */
+    synchronized ProcessTree start(
+            List<String> command,
+            Map<String, String> variables,
+            String kubeconfigText,
+            OutputTail output)
             throws IOException {
         requireOpen();
         Files.writeString(kubeconfig, kubeconfigText);
         var builder =
                 new ProcessBuilder(
                         command.stream()
-                                .map(each ->
-                                        each.replace("{kubeconfig}", kubeconfig.toString())
-                                                .replace("{certs}", certificates.toString()))
+                                .map(each -> each.replace("{kubeconfig}", kubeconfig.toString()))
                                 .toList());
         var environment = builder.environment();
         environment.keySet().removeIf(CLUSTER_VARIABLE.asMatchPredicate());
+        environment.putAll(variables);
         environment.put("KUBECONFIG", kubeconfig.toString());
         environment.put("HOME", home.toString());
         environment.put("TMPDIR", temporary.toString());
@@ -109,9 +106,7 @@ final class Sandbox implements AutoCloseable {
     public synchronized void close() throws IOException {
         closed = true;
         running.forEach(ProcessTree::kill);
-        for (var file : written) {
-            Files.deleteIfExists(file);
-        }
+
         FileTrees.delete(root);
     }
 }

@@ -1,16 +1,42 @@
 package dev.kaptan.exploration.property;
 
-import java.util.function.Supplier;
+import java.util.function.Function;
 
-/**
- * One test of a property.
- *
- * @param id starts with the property's ID, and is the same in every exploration of an operator
- * @param body performs the runs
- */
-public record Check(String id, Supplier<Outcome> body) {
+/** One test of a property, as a question to the judge. */
+public final class Check {
+    private final Property property;
+    private final String id;
+    private final String replay;
+    final Function<Scenarios, Outcome> rule;
 
-    static Check of(Property property, String name, Supplier<Outcome> body) {
-        return new Check(property.id() + ":" + name, body);
+    Check(Property property, String name, Function<Scenarios, Outcome> rule) {
+        this(property, name, property.id() + ":" + name, rule);
+    }
+
+    Check(Property property, String name, String replay, Function<Scenarios, Outcome> rule) {
+        this.property = property;
+        id = property.id() + ":" + name;
+        this.replay = replay;
+        this.rule = rule;
+    }
+
+    public Property property() {
+        return property;
+    }
+
+    /**
+     * Returns an ID that starts with the property's, and is the same in every exploration of an
+     * operator.
+     */
+    public String id() {
+        return id;
+    }
+
+    /**
+     * Returns the ID of the check or property that shows the outcome again; empty if no single one
+     * does.
+     */
+    public String replay() {
+        return replay;
     }
 }

@@ -1,11 +1,11 @@
 package dev.kaptan.exploration.property;
 
-import dev.kaptan.exploration.run.EvenSample;
-
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -14,10 +14,15 @@ import java.util.function.Function;
  *
  * @param replay the ID of the only check or property, or null
  * @param budget the most checks of one property; more are sampled evenly
- * @param edits the most edits of the samples
+ * @param edits the most generated edits of the samples
+ * @param time after which no check goes on; null for no limit
  */
 public record CheckSelection(
-        Set<Property> properties, @Nullable String replay, int budget, int edits) {
+        Set<Property> properties,
+        @Nullable String replay,
+        int budget,
+        int edits,
+        @Nullable Duration time) {
 
     public CheckSelection {
         properties =
@@ -29,15 +34,58 @@ public record CheckSelection(
             throw new IllegalArgumentException(
                     "the budget must be at least 1, and the number of edits at least 0");
         }
+        if (time != null && !time.isPositive()) {
+            throw new IllegalArgumentException("the time must be positive");
+        }
     }
 
     /**
+     * Returns the properties that the user has selected by their IDs.
+     *
+     * @param only empty for all
+     * @throws IllegalArgumentException if an ID is unknown, or one of {@code only} cannot be
+     *     checked
+     */
+    public static Set<Property> properties(
+            List<String> only, List<String> skipped, boolean hasTest, boolean hasRoles) {
+        var wanted = only.stream().map(Property::of).toList();
+        for (var each : wanted) {
+            if (each == Property.PERMISSIONS && !hasRoles) {
+                throw new IllegalArgumentException(
+                        "checking permissions needs the operator's roles (--rbac)");
+            }
+            if (hasTest && each.needsSamples()) {
+                throw new IllegalArgumentException(
+                        "checking %s needs the generated scenarios, which a test replaces"
+                                .formatted(each.id()));
+            }
+        }
+        var properties = EnumSet.allOf(Property.class);
+        properties.removeIf(each ->
+                !wanted.isEmpty() && each != Property.DETERMINISTIC && !wanted.contains(each));
+        skipped.stream().map(Property::of).forEach(properties::remove);
+        return properties;
+    }
+
+    /** Returns whether the ID of a selected check may start with a prefix. */
+    boolean mayInclude(String prefix) {
+        return !replaysOneCheck() || Objects.requireNonNull(replay).startsWith(prefix);
+    }
+
+    boolean replaysOneCheck() {
+        return replay != null && replay.contains(":");
+    }
+
+    /**
+     * Returns the checks of one property that run.
+     *
      * @throws IllegalArgumentException if the check to replay is not among them
      */
-    List<Check> select(List<Check> all) {
-        return replay == null || !replay.contains(":")
-                ? EvenSample.of(all, budget)
-                : List.of(replayed(all, Check::id));
+    public List<Check> select(Property property, List<Check> all) {
+        if (!property.hasOwnRuns() || !properties.contains(property)) {
+            return all;
+        }
+        return replaysOneCheck() ? List.of(replayed(all, Check::id)) : EvenSample.of(all, budget);
     }
 
     /**

@@ -1,60 +1,36 @@
 package dev.kaptan.exploration.property;
 
-import dev.kaptan.api.model.json.Json;
+import dev.kaptan.exploration.judge.Step;
 import dev.kaptan.exploration.manifest.Manifest;
-import dev.kaptan.observation.timeline.TextDiff;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
-import tools.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
- * A change of one field of a sample.
+ * A change of the samples.
  *
- * @param path such as {@code spec.replicas}
- * @param before missing if the sample does not set the field
- * @param after missing if the edit removes the field
- * @param edited the whole sample after the change
+ * @param description such as {@code removing spec.size of Cache a}
+ * @param previous the edit that comes before it; null if it follows the creation of the samples
+ * @param field null if the user has chosen the edit
  */
-record Edit(Manifest sample, String path, JsonNode before, JsonNode after, ObjectNode edited) {
+record Edit(
+        String id,
+        String description,
+        Step.Apply step,
+        @Nullable Edit previous,
+        @Nullable FieldEdit field) {
 
-    String id() {
-        return "%s/%s:%s%s"
-                .formatted(sample.kind(), sample.name(), after.isMissingNode() ? "-" : "", path);
+    static Edit of(FieldEdit field, List<Manifest> samples) {
+        var edited =
+                samples.stream()
+                        .map(each -> each.equals(field.sample()) ? field.edited() : each)
+                        .toList();
+        return new Edit(field.id(), field.toString(), new Step.Apply(samples, edited), null, field);
     }
 
-    /** Returns the JSON merge patch (RFC 7386) that makes the edit. */
-    JsonNode patch() {
-        return mergePatch(sample.object(), edited);
-    }
-
-    JsonNode revertingPatch() {
-        return mergePatch(edited, sample.object());
-    }
-
-    private static JsonNode mergePatch(JsonNode from, JsonNode to) {
-        if (!from.isObject() || !to.isObject()) {
-            return to.isMissingNode() ? NullNode.getInstance() : to;
-        }
-        var patch = Json.object();
-        Stream.concat(from.propertyNames().stream(), to.propertyNames().stream())
-                .filter(name -> !from.path(name).equals(to.path(name)))
-                .forEach(name -> patch.set(name, mergePatch(from.path(name), to.path(name))));
-        return patch;
-    }
-
-    @Override
-    public String toString() {
-        var field = "%s of %s %s".formatted(path, sample.kind(), sample.name());
-        if (after.isMissingNode()) {
-            return "removing " + field;
-        }
-        var value = TextDiff.excerpt(after.toString(), 0);
-        return before.isMissingNode()
-                ? "setting %s to %s".formatted(field, value)
-                : "changing %s from %s to %s"
-                        .formatted(field, TextDiff.excerpt(before.toString(), 0), value);
+    /** Returns the name of its step. */
+    String name() {
+        return field == null ? id : "edit";
     }
 }

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Derives edits from a sample and its OpenAPI schema: another value for each field that is set, the
- * removal of optional ones, and a value for the switches and choices that are not set. Whether the
- * API server accepts an edit is not known here.
+ * removal of optional ones, and a value for the switches, choices and fields of Pods that are not
+ * set. Whether the API server accepts an edit is not known here.
  */
 final class EditGenerator {
 
@@ -39,26 +39,32 @@ final class EditGenerator {
     private static final int MAX_UNSET_DEPTH = 3;
 
     private final Manifest sample;
-    private final List<Edit> changes = new ArrayList<>();
-    private final List<Edit> removals = new ArrayList<>();
-    private final List<Edit> additions = new ArrayList<>();
+    private final List<FieldEdit> changes = new ArrayList<>();
+    private final List<FieldEdit> removals = new ArrayList<>();
+    private final List<FieldEdit> additions = new ArrayList<>();
 
-    private EditGenerator(Manifest sample) {
+    private final List<FieldEdit> breakages = new ArrayList<>();
+
+    EditGenerator(Manifest sample, JsonNode schema) {
         this.sample = sample;
-    }
-
-    /** Returns changes, removals and additions in turn, each with the least nested fields first. */
-    static List<Edit> edits(Manifest sample, JsonNode schema) {
-        var generator = new EditGenerator(sample);
         var spec = sample.object().path("spec");
-        generator.visit(
+        visit(
                 List.of("spec"),
                 spec.isObject() ? spec : Json.object(),
                 Json.at(schema, "properties", "spec"));
-        Comparator<Edit> depth =
+    }
+
+    /** Returns the edits after which Pods never become ready. */
+    List<FieldEdit> breakages() {
+        return breakages;
+    }
+
+    /** Returns changes, removals and additions in turn, each with the least nested fields first. */
+    List<FieldEdit> edits() {
+        Comparator<FieldEdit> depth =
                 Comparator.comparingInt(edit -> edit.path().split("[.\\[]", -1).length);
         return interleaved(
-                Stream.of(generator.changes, generator.removals, generator.additions)
+                Stream.of(changes, removals, additions)
                         .map(each -> each.stream().sorted(depth).toList())
                         .toList());
     }
@@ -94,6 +100,10 @@ final class EditGenerator {
 
     private void visitFields(List<Object> path, JsonNode object, JsonNode schema) {
         var declared = schema.path("properties");
+        if (!object.path("enabled").asBoolean(true)) { // the other fields rightly have no effect
+            changes.add(edit(with(path, "enabled"), BooleanNode.FALSE, BooleanNode.TRUE));
+            return;
+        }
         for (var field : object.properties()) {
             var name = field.getKey();
             if (!REFERENCE.matcher(name).matches()) {
@@ -111,16 +121,17 @@ final class EditGenerator {
             }
         }
         for (var field : declared.properties()) {
-            if (!object.has(field.getKey())
-                    && path.size() <= MAX_UNSET_DEPTH
-                    && !REFERENCE.matcher(field.getKey()).matches()) {
-                firstValue(field.getValue())
-                        .ifPresent(value ->
-                                additions.add(
-                                        edit(
-                                                with(path, field.getKey()),
-                                                MissingNode.getInstance(),
-                                                value)));
+            var name = field.getKey();
+            var old = object.path(name);
+            PodFields.brokenValue(name, field.getValue())
+                    .ifPresent(value -> breakages.add(edit(with(path, name), old, value)));
+            if (old.isMissingNode() && path.size() <= MAX_UNSET_DEPTH) {
+                PodFields.value(name, field.getValue())
+                        .or(() ->
+                                REFERENCE.matcher(name).matches()
+                                        ? Optional.empty()
+                                        : firstValue(field.getValue()))
+                        .ifPresent(value -> additions.add(edit(with(path, name), old, value)));
             }
         }
     }
@@ -178,7 +189,7 @@ final class EditGenerator {
         return Stream.concat(path.stream(), Stream.of(step)).toList();
     }
 
-    private Edit edit(List<Object> path, JsonNode before, JsonNode after) {
+    private FieldEdit edit(List<Object> path, JsonNode before, JsonNode after) {
         var edited = sample.object().deepCopy();
         Json.ensureObject(edited, "spec");
         JsonNode parent = edited;
@@ -202,6 +213,7 @@ final class EditGenerator {
                 path.stream()
                         .map(step -> step instanceof Integer ? "[" + step + "]" : "." + step)
                         .collect(Collectors.joining());
-        return new Edit(sample, text.substring(1), before, after, edited);
+        return new FieldEdit(
+                sample, text.substring(1), before, after, new Manifest(sample.source(), edited));
     }
 }

@@ -1,46 +1,97 @@
 package dev.kaptan.exploration.property;
 
-import dev.kaptan.exploration.fault.WriteFault;
-import dev.kaptan.exploration.run.Goal;
-import dev.kaptan.exploration.run.Injection;
-import dev.kaptan.exploration.run.Problem;
-import dev.kaptan.exploration.run.Verdict;
+import dev.kaptan.exploration.fault.Fault;
+import dev.kaptan.exploration.fault.FaultType;
+import dev.kaptan.exploration.judge.Goal;
+import dev.kaptan.exploration.judge.Injection;
+import dev.kaptan.exploration.judge.Scenario;
+import dev.kaptan.exploration.judge.Step;
+import dev.kaptan.exploration.judge.Verdict;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/**
- * The checks with a fault at one write of the operator.
- *
- * @param generated false if the user's test replaces the generated scenarios
- */
-record FaultChecks(Scenarios scenarios, boolean generated) {
+/** The checks with one fault. */
+final class FaultChecks {
+    private FaultChecks() {}
 
-    List<Check> survivesFaults() {
-        var explorer = scenarios.explorer;
+    /**
+     * @param wanted whether the ID of a needed check may start with a prefix
+     */
+    static List<Check> survivesFaults(Scenarios scenarios, Predicate<String> wanted) {
+        Predicate<String> step = name -> wanted.test(Property.SURVIVES_FAULTS.id() + ":" + name);
         var all = new ArrayList<>(List.of(scenarios.start, scenarios.main));
-        if (generated) {
-            scenarios.typicalEdit().ifPresent(each -> all.add(each.edited()));
-            all.add(scenarios.delete);
+        var injections = new ArrayList<Injection>();
+        if (!scenarios.subject.hasTest) {
+            if (step.test("edit") || step.test("then-")) {
+                scenarios.faultedEdits().forEach(each -> all.add(scenarios.edited(each)));
+            }
+            if (step.test("delete")) {
+                all.add(scenarios.delete());
+            }
+            if (step.test("restart-after-")) {
+                injections.addAll(olderStates(scenarios));
+            }
         }
-        return all.stream()
-                .flatMap(scenario ->
-                        explorer.faults(scenario).stream()
-                                .map(fault ->
-                                        check(
-                                                Property.SURVIVES_FAULTS,
-                                                explorer.injection(scenario, fault),
-                                                "")))
+        all.stream()
+                .filter(each -> step.test(each.name()))
+                .forEach(scenario ->
+                        scenarios.judge.faults(scenario).stream()
+                                .filter(fault -> !fault.equals(Fault.OLDER_STATE))
+                                .forEach(fault ->
+                                        injections.add(new Injection(scenario, fault, scenario))));
+        return injections.stream()
+                .sorted(Comparator.comparing(each -> each.fault().type()))
+                .map(each ->
+                        check(
+                                Property.SURVIVES_FAULTS,
+                                each,
+                                "",
+                                now -> now.judge.like(each.scenario())))
                 .toList();
     }
 
-    List<Check> seesEveryEdit() {
-        var explorer = scenarios.explorer;
-        var edit = scenarios.typicalEdit();
+    /** The older state is one that the user has taken back: a deletion, or an edit. */
+    private static List<Injection> olderStates(Scenarios scenarios) {
+        if (Stream.of(scenarios.judge.reference(scenarios.start), scenarios.firstRun)
+                .noneMatch(run -> run.trace().points().contains(Fault.OLDER_STATE))) {
+            return List.of();
+        }
+        var takenBack = new ArrayList<Scenario>();
+        if (EditChecks.recreate(scenarios) instanceof Outcome.Passed) {
+            takenBack.add(scenarios.recreate());
+        }
+        scenarios
+                .levelTriggeredEdit()
+                .filter(edit -> EditChecks.revert(scenarios, edit) instanceof Outcome.Passed)
+                .ifPresent(edit -> takenBack.add(scenarios.reverted(edit)));
+        return takenBack.stream()
+                .map(each -> each.then("restart-after-" + each.name(), new Step.Restart()))
+                .map(each -> new Injection(each, Fault.OLDER_STATE, each))
+                .toList();
+    }
+
+    static List<Check> seesEveryEdit(Scenarios scenarios) {
+        var edit = scenarios.levelTriggeredEdit();
         var checks = new ArrayList<Check>();
+        if (edit.isEmpty()) {
+            checks.add(
+                    new Check(
+                            Property.SEES_EVERY_EDIT,
+                            "edit",
+                            "",
+                            now ->
+                                    new Outcome.Skipped(
+                                            "no edit had an effect and was level-triggered; choose"
+                                                    + " one (--then), or try more (--edits)")));
+        }
         for (var write :
-                explorer.faults(scenarios.main).stream()
-                        .filter(each -> each.type() == WriteFault.RESTART_BEFORE)
+                scenarios.judge.faults(scenarios.main).stream()
+                        .filter(each -> each.type() == FaultType.RESTART_BEFORE)
                         .toList()) {
             edit.ifPresent(each ->
                     checks.add(
@@ -48,64 +99,67 @@ record FaultChecks(Scenarios scenarios, boolean generated) {
                                     Property.SEES_EVERY_EDIT,
                                     new Injection(
                                             scenarios.main,
-                                            write.as(WriteFault.EDIT_DURING),
-                                            each.edited(),
-                                            History.like(explorer, each.created())
-                                                    .or(History.like(explorer, each.edited()))),
-                                    " (" + each.edit() + ")")));
-            if (explorer.reference(scenarios.delete).failure() == null) {
+                                            write.as(FaultType.EDIT_DURING),
+                                            scenarios.edited(each)),
+                                    " (" + each.description() + ")",
+                                    now ->
+                                            History.like(now.judge, now.created(each))
+                                                    .or(
+                                                            History.like(
+                                                                    now.judge,
+                                                                    now.edited(each))))));
+            if (scenarios.judge.reference(scenarios.delete()).failure() == null) {
                 checks.add(
                         check(
                                 Property.SEES_EVERY_EDIT,
                                 new Injection(
                                         scenarios.main,
-                                        write.as(WriteFault.DELETE_DURING),
-                                        scenarios.delete,
-                                        noFurtherLeftovers()),
-                                ""));
+                                        write.as(FaultType.DELETE_DURING),
+                                        scenarios.delete()),
+                                "",
+                                FaultChecks::noFurtherLeftovers));
             }
         }
         return checks;
     }
 
-    private Goal noFurtherLeftovers() {
+    private static Goal noFurtherLeftovers(Scenarios scenarios) {
+        var usual = scenarios.judge.reference(scenarios.delete()).state();
         Goal clean = scenarios::leftovers;
-        return clean.only(each ->
-                !scenarios.explorer.reference(scenarios.delete).state().contains(each.object()));
+        return clean.only(each -> !usual.contains(each.object()));
     }
 
-    private Check check(Property property, Injection injection, String remark) {
+    private static Check check(
+            Property property, Injection injection, String remark, Function<Scenarios, Goal> goal) {
         var step = injection.scenario().name();
-        return Check.of(
+        var title =
+                "Step \"%s\" ends wrongly with %s%s"
+                        .formatted(step, injection.fault().description(), remark);
+        return new Check(
                 property,
                 step + ":" + injection.fault().id(),
-                () ->
-                        switch (scenarios.explorer.judge(
-                                injection, scenarios.explorer.run(injection))) {
+                scenarios ->
+                        switch (scenarios.judge.verdict(injection, goal.apply(scenarios))) {
                             case Verdict.Survived survived -> Outcome.PASSED;
                             case Verdict.NotInjected absent ->
-                                    new Outcome.Skipped("the write did not occur in this run");
+                                    new Outcome.Skipped("the request did not occur in this run");
                             case Verdict.FailsWithoutFault unstable ->
                                     new Outcome.Skipped("the problem also occurs without a fault");
-                            case Verdict.Failed(var problem, boolean reproduced) -> {
-                                var title =
-                                        "Step \"%s\" ends wrongly with %s%s%s"
-                                                .formatted(
-                                                        step,
-                                                        injection.fault().description(),
-                                                        remark,
-                                                        reproduced ? "" : ", in one of two runs");
-                                var outcome = scenarios.outcome(title, problem);
-                                yield outcome instanceof Outcome.Failed failed
-                                        ? failed.withCause(property.id() + " " + failed.cause())
-                                                .standing(() -> stands(problem, injection.goal()))
-                                        : outcome;
-                            }
+                            case Verdict.NotReproduced(var problem) ->
+                                    new Outcome.Noted(
+                                            "%s, but two further runs have not confirmed it: %s"
+                                                    .formatted(
+                                                            title,
+                                                            problem.describe()
+                                                                    .lines()
+                                                                    .findFirst()
+                                                                    .orElse("")));
+                            case Verdict.Race(var problem) ->
+                                    scenarios.outcome(
+                                            "Step \"%s\" went wrong in one run before any fault was injected, as by a race"
+                                                    .formatted(step),
+                                            problem);
+                            case Verdict.Failed(var problem) -> scenarios.outcome(title, problem);
                         });
-    }
-
-    private boolean stands(Problem problem, Goal goal) {
-        var now = problem.run().problem(goal);
-        return now != null && !scenarios.explorer.occursWithoutFault(now);
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.exploration.run.Explorer;
-import dev.kaptan.exploration.run.Goal;
-import dev.kaptan.exploration.run.Scenario;
+import dev.kaptan.exploration.judge.Goal;
+import dev.kaptan.exploration.judge.Judge;
+import dev.kaptan.exploration.judge.Scenario;
 import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.state.ObjectState;
 
@@ -20,9 +20,21 @@ final class History {
     private History() {}
 
     /** Returns the goal of ending as a scenario does, on another way. */
-    static Goal like(Explorer explorer, Scenario scenario) {
-        return explorer.like(scenario, state -> state.filter(each -> !isRecord(each)))
+    static Goal like(Judge judge, Scenario scenario) {
+        return withHashes(judge, scenario).only(each -> !isHashInMetadata(each));
+    }
+
+    /** Like {@link #like}, but also compares the hashes in labels and annotations. */
+    static Goal withHashes(Judge judge, Scenario scenario) {
+        return judge.like(scenario, state -> state.filter(each -> !isRecord(each)))
                 .only(History::isRelevant);
+    }
+
+    /** Operators hash their inputs to detect changes, and may include the generation or the UID. */
+    private static boolean isHashInMetadata(Difference difference) {
+        return difference instanceof Difference.Field field
+                && field.path().matches(".*metadata\\.(labels|annotations)\\..*")
+                && field.isOfHashes();
     }
 
     /**
@@ -43,7 +55,7 @@ final class History {
     private static boolean isRelevant(Difference difference) {
         if (!(difference instanceof Difference.Field field)
                 || field.path().equals("status.observedGeneration")) {
-            return true;
+            return !(difference instanceof Difference.Replaced);
         }
         return !COUNTER.matcher(field.path()).matches()
                 && (!field.path().startsWith("status.")

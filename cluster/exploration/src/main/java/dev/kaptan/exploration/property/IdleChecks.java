@@ -2,12 +2,14 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.run.Goal;
-import dev.kaptan.exploration.run.RunResult;
-import dev.kaptan.exploration.run.RunSettings;
-import dev.kaptan.exploration.run.SupervisedRun;
+import dev.kaptan.exploration.judge.Goal;
+import dev.kaptan.exploration.judge.RunResult;
+import dev.kaptan.exploration.judge.RunSettings;
+import dev.kaptan.exploration.judge.Scenario;
+import dev.kaptan.exploration.judge.Step;
 import dev.kaptan.observation.state.FinalStateReader;
 import dev.kaptan.observation.timeline.NewWrites;
+import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.observation.timeline.TimelineEntry;
 import dev.kaptan.observation.timeline.TimelineRenderer;
 
@@ -15,38 +17,33 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An operator that has done its work stops writing, and does not start again after a restart. */
 final class IdleChecks {
-
     /** Fewer writes within the timeout are a resync or a heartbeat, rather than a loop. */
     private static final int MIN_REPETITIONS = 4;
 
+    /** The runs of the creation that must agree before a restart is blamed for a change. */
+    private static final int CONTROL_RUNS = 4;
+
     private static final Pattern TIMESTAMP = Pattern.compile("\"\\d{4}-\\d\\d-\\d\\dT[^\"]*\"");
 
-    private final Scenarios scenarios;
-    private final RunSettings settings;
-    private final Consumer<String> notes;
+    private IdleChecks() {}
 
-    IdleChecks(Scenarios scenarios, RunSettings settings, Consumer<String> notes) {
-        this.scenarios = scenarios;
-        this.settings = settings;
-        this.notes = notes;
-    }
-
-    List<Check> checks() {
+    static List<Check> checks() {
         return List.of(
-                Check.of(Property.IDLE, "repeats", this::repeats),
-                Check.of(Property.IDLE, "restart", this::restart));
+                new Check(Property.IDLE, "repeats", IdleChecks::repeats),
+                new Check(Property.IDLE, "restart", IdleChecks::restart));
     }
 
     /** Returns the operator's writes after the last one that was new, by their summary. */
     private static Map<String, List<TimelineEntry>> afterwards(RunResult run) {
-        var entries = run.lastStep();
-        var progress = new NewWrites().among(entries);
+        var entries = run.trace().lastStep();
+        var progress = NewWrites.among(entries);
         int done = progress.isEmpty() ? 0 : entries.indexOf(progress.getLast());
         return entries.stream()
                 .skip(done + 1L)
@@ -56,12 +53,19 @@ final class IdleChecks {
                                 TimelineEntry::summary, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private Outcome repeats() {
-        var run = scenarios.firstRun();
+    private static Outcome repeats(Scenarios scenarios) {
+        var run = scenarios.firstRun;
         if (run.failure() != null) {
             return scenarios.outcome("The operator never stops writing", run.problem(Goal.NONE));
         }
-        var loops = afterwards(run).values().stream().filter(this::isLoop).toList();
+        // Retries that end soon after the work are no loop.
+        var shortest = scenarios.judge.settings().timeout().dividedBy(3);
+        var loops =
+                afterwards(run).values().stream()
+                        .filter(each ->
+                                each.size() >= MIN_REPETITIONS
+                                        && span(each).compareTo(shortest) >= 0)
+                        .toList();
         if (loops.isEmpty()) {
             return Outcome.PASSED;
         }
@@ -74,63 +78,81 @@ final class IdleChecks {
                                                 span(each).toSeconds(),
                                                 each.getFirst().summary()))
                         .collect(Collectors.joining("\n"));
+        var symptom = "repeats " + loops.getFirst().getFirst().action();
         return new Outcome.Failed(
                 "The operator keeps writing although nothing changes",
                 details,
-                "repeats " + loops.getFirst().getFirst().action(),
+                symptom,
+                Set.of(symptom),
                 run);
-    }
-
-    /** Retries that end soon after the work are no loop. */
-    private boolean isLoop(List<TimelineEntry> repetitions) {
-        return repetitions.size() >= MIN_REPETITIONS
-                && span(repetitions).compareTo(settings.timeout().dividedBy(3)) >= 0;
     }
 
     private static Duration span(List<TimelineEntry> entries) {
         return Duration.between(entries.getFirst().time(), entries.getLast().time());
     }
 
-    private Outcome restart() {
-        var run =
-                scenarios.explorer.reference(
-                        scenarios.main.then("restart", SupervisedRun::restartOperator, Goal.NONE));
-        if (run.failure() != null) {
-            return scenarios.outcome("The operator fails after a restart", run.problem(Goal.NONE));
-        }
-        var periodic = afterwards(scenarios.firstRun()).keySet();
-        var own =
-                run.lastStep().stream()
-                        .filter(each ->
-                                each.client().equals(Caller.OPERATOR)
-                                        && !periodic.contains(each.summary()))
-                        .toList();
-        own.stream()
+    private static Scenario restarted(Scenarios scenarios) {
+        return scenarios.main.then("restart", new Step.Restart());
+    }
+
+    /** Returns what the operator does after a restart, other than what it does periodically. */
+    private static Stream<TimelineEntry> afterRestart(Scenarios scenarios, RunResult run) {
+        var periodic = afterwards(scenarios.firstRun).keySet();
+        return run.trace().lastStep().stream()
+                .filter(each ->
+                        each.client().equals(Caller.OPERATOR)
+                                && !periodic.contains(each.summary()));
+    }
+
+    /** Returns the requests after a restart that change nothing, if that run has taken place. */
+    static List<String> needlessWrites(Scenarios scenarios) {
+        return scenarios.judge.known(restarted(scenarios)).stream()
+                .flatMap(run -> afterRestart(scenarios, run))
                 .filter(TimelineEntry.Unchanged.class::isInstance)
                 .map(each -> ((TimelineEntry.Unchanged) each).request())
                 .distinct()
-                .forEach(notes);
+                .toList();
+    }
+
+    private static Outcome restart(Scenarios scenarios) {
+        var judge = scenarios.judge;
+        var problem = judge.check(restarted(scenarios), Goal.NONE);
+        if (problem != null) {
+            return scenarios.outcome("The operator fails after a restart", problem);
+        }
+        var run = judge.reference(restarted(scenarios));
         var writes =
-                own.stream()
+                afterRestart(scenarios, run)
                         .filter(each ->
-                                each instanceof TimelineEntry.Write write && changesState(write))
+                                each instanceof TimelineEntry.Write write
+                                        && changesState(write, judge.settings()))
                         .toList();
         if (writes.isEmpty()) {
             return Outcome.PASSED;
         }
+        judge.repeat(scenarios.main, CONTROL_RUNS);
         var first = ((TimelineEntry.Write) writes.getFirst()).object();
+        if (judge.evidence().instabilities().stream()
+                .flatMap(each -> each.problem().differences().stream())
+                .anyMatch(each -> each.object().equals(ObjectFields.describe(first)))) {
+            return new Outcome.Skipped(
+                    ObjectFields.describe(first)
+                            + " does not always end the same without a restart");
+        }
+        var symptom = "restart changes " + Json.text(first, "kind");
         return new Outcome.Failed(
                 "A restart of the operator changes objects that were up to date",
                 TimelineRenderer.text(writes, MIN_REPETITIONS).stripIndent(),
-                "restart changes " + Json.text(first, "kind"),
+                symptom,
+                Set.of(symptom),
                 run);
     }
 
     /** A time of the last sync may change. The time of a transition must not, without one. */
-    private boolean changesState(TimelineEntry.Write write) {
+    private static boolean changesState(TimelineEntry.Write write, RunSettings settings) {
         var ignored =
                 settings.ignoredFields().getOrDefault(Json.text(write.object(), "kind"), List.of());
-        return write.after() == null
+        return write.isDeletion()
                 || write.changes().entrySet().stream()
                         .filter(each ->
                                 ignored.stream().noneMatch(each.getKey()::startsWith)

@@ -9,7 +9,9 @@ public enum Property {
     IDLE("Idle when done"),
     CLEANS_UP("Cleans up"),
     LEVEL_TRIGGERED("Level-triggered"),
+    USES_FIELDS("Uses its fields"),
     HEALS("Heals"),
+    RECOVERS("Recovers"),
     SEES_EVERY_EDIT("Sees every edit"),
     SURVIVES_FAULTS("Survives faults"),
     /** Judged by the runs of the other properties. */
@@ -25,11 +27,25 @@ public enum Property {
 
     /** Returns whether a test of the user is not enough to check it. */
     public boolean needsSamples() {
-        return hasChecks() && this != IDLE && this != SURVIVES_FAULTS;
+        return hasOwnRuns() && this != IDLE && this != SURVIVES_FAULTS;
     }
 
-    boolean hasChecks() {
+    /** Returns false if it is judged by the runs of the others, and so after them. */
+    public boolean hasOwnRuns() {
         return this != DETERMINISTIC && this != PERMISSIONS;
+    }
+
+    /**
+     * Returns whether its checks expect work that an operator may put off until its samples are
+     * ready.
+     */
+    boolean presumesReadiness() {
+        return this == IDLE
+                || this == LEVEL_TRIGGERED
+                || this == USES_FIELDS
+                || this == HEALS
+                || this == RECOVERS
+                || this == SEES_EVERY_EDIT;
     }
 
     public String title() {

@@ -1,4 +1,4 @@
-/** The properties that every correct operator has, and the scenarios that check them. */
+/** The properties of a correct operator, as pure questions to the judge. */
 @NullMarked
 package dev.kaptan.exploration.property;
 

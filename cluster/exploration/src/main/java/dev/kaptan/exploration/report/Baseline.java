@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.report;
 
-import dev.kaptan.exploration.property.CheckResult;
 import dev.kaptan.exploration.property.Outcome;
 
 import java.util.List;
@@ -24,11 +23,12 @@ public record Baseline(Set<String> keys) {
                         .collect(Collectors.toSet()));
     }
 
-    static String keyOf(CheckResult result, Outcome.Failed failed) {
+    /** Returns the line that accepts a failure. */
+    public static String keyOf(CheckResult result, Outcome.Failed failed) {
         return result.property().id() + ": " + oneLine(failed.symptom());
     }
 
-    boolean accepts(CheckResult result) {
+    public boolean accepts(CheckResult result) {
         return result.outcome() instanceof Outcome.Failed failed
                 && keys.contains(keyOf(result, failed));
     }

@@ -1,13 +1,13 @@
 package dev.kaptan.exploration.report;
 
+import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.process.OutputTail;
-import dev.kaptan.exploration.property.CheckResult;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
-import dev.kaptan.exploration.run.RunFailure;
 import dev.kaptan.helpers.time.GoDuration;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,11 +19,15 @@ import java.util.stream.Stream;
 /**
  * The results of an exploration.
  *
+ * @param problems the signs that the operator did not get through its work
+ * @param conclusive whether the lack of findings means anything
  * @param notes what the user should know besides the findings, by heading
  * @param replayCommand returns the command that repeats the check with the given ID
  */
 public record ExplorationReport(
         List<CheckResult> results,
+        List<String> problems,
+        boolean conclusive,
         Map<String, List<String>> notes,
         int runs,
         Duration time,
@@ -35,10 +39,31 @@ public record ExplorationReport(
         return Finding.of(results.stream().filter(each -> !baseline.accepts(each)).toList());
     }
 
+    /** Returns the notes, with the checks that are neither a pass nor a finding. */
+    Map<String, List<String>> allNotes() {
+        var all = new LinkedHashMap<>(notes);
+        all.put(
+                "Possibly by design",
+                results.stream()
+                        .flatMap(each ->
+                                each.outcome() instanceof Outcome.Noted(var text)
+                                        ? Stream.of(text)
+                                        : Stream.empty())
+                        .distinct()
+                        .toList());
+        all.put("No check passes, because the operator did not get through its work", problems);
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
     /** Returns a line such as {@code 12 passed, 1 failed}. */
     public static String counts(List<CheckResult> results) {
         var counts =
-                Stream.of(Outcome.Passed.class, Outcome.Failed.class, Outcome.Skipped.class)
+                Stream.of(
+                                Outcome.Passed.class,
+                                Outcome.Failed.class,
+                                Outcome.Noted.class,
+                                Outcome.Skipped.class)
                         .map(type ->
                                 results.stream()
                                                 .map(CheckResult::outcome)
@@ -62,7 +87,9 @@ public record ExplorationReport(
         int accepted = Finding.of(results.stream().filter(baseline::accepts).toList()).size();
         return "%s%s in %d checks and %d runs (%s)"
                 .formatted(
-                        count == 0 ? "No findings" : count == 1 ? "1 finding" : count + " findings",
+                        count == 0
+                                ? (conclusive ? "No findings" : "No result")
+                                : count == 1 ? "1 finding" : count + " findings",
                         accepted == 0 ? "" : " besides " + accepted + " that the baseline accepts",
                         results.size(),
                         runs,
@@ -75,14 +102,14 @@ public record ExplorationReport(
         boolean output =
                 failure != null
                         && failure.reason() != RunFailure.Reason.TEST_FAILS
-                        && !failed.run().diagnostics().isEmpty();
+                        && !failed.run().trace().diagnostics().isEmpty();
         return failed.details()
                 + (output
                         ? "\nThe operator's last output:\n"
-                                + OutputTail.lastLines(failed.run().diagnostics())
+                                + OutputTail.lastLines(failed.run().trace().diagnostics())
                         : "")
-                + (result.replay().isEmpty()
+                + (result.check().replay().isEmpty()
                         ? ""
-                        : "\nReplay: " + replayCommand.apply(result.replay()));
+                        : "\nReplay: " + replayCommand.apply(result.check().replay()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.report;
 
-import dev.kaptan.exploration.property.CheckResult;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.observation.timeline.TimelineRenderer;
 
@@ -18,7 +17,7 @@ public final class HtmlReport {
         var body = new StringBuilder();
         for (var finding : report.findings()) {
             var failure = finding.failure();
-            var timeline = failure.run().timeline();
+            var timeline = failure.run().trace().timeline();
             body.append(element("h2", finding.first().property().title() + ": " + failure.title()))
                     .append(element("pre", report.details(finding.first(), failure)))
                     .append(section("Probably the same cause", finding.others()))
@@ -30,7 +29,7 @@ public final class HtmlReport {
                     .append(
                             section(
                                     "The operator's last output",
-                                    failure.run().diagnostics().lines().toList()));
+                                    failure.run().trace().diagnostics().lines().toList()));
         }
         body.append(element("h2", "Checks"));
         report.byProperty()
@@ -39,7 +38,7 @@ public final class HtmlReport {
                                 section(
                                         property.title() + ": " + ExplorationReport.counts(results),
                                         results.stream().map(HtmlReport::line).toList())));
-        report.notes()
+        report.allNotes()
                 .forEach((heading, lines) ->
                         body.append(element("h2", heading))
                                 .append(element("pre", String.join("\n", lines))));
@@ -50,6 +49,7 @@ public final class HtmlReport {
         return switch (result.outcome()) {
             case Outcome.Passed passed -> "passed   " + result.id();
             case Outcome.Skipped(var reason) -> "skipped  " + result.id() + ": " + reason;
+            case Outcome.Noted(var text) -> "noted    " + result.id() + ": " + text;
             case Outcome.Failed failed -> "FAILED   " + result.id() + ": " + failed.symptom();
         };
     }

@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.report;
 
-import dev.kaptan.exploration.property.CheckResult;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.observation.timeline.TimelineRenderer;
 
@@ -52,6 +51,7 @@ public final class JunitXmlReport {
         return switch (result.outcome()) {
             case Outcome.Passed passed -> "";
             case Outcome.Skipped(var reason) -> skipped(reason);
+            case Outcome.Noted(var text) -> skipped(text);
             case Outcome.Failed failed when report.baseline().accepts(result) ->
                     skipped("the baseline accepts: " + failed.title());
             case Outcome.Failed failed ->

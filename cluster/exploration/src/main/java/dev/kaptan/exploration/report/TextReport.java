@@ -14,7 +14,7 @@ public final class TextReport {
 
     public static String render(ExplorationReport report) {
         var text = new StringBuilder();
-        report.notes()
+        report.allNotes()
                 .forEach((heading, lines) ->
                         text.append('\n')
                                 .append(heading)

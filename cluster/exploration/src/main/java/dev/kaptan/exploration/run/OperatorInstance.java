@@ -1,5 +1,7 @@
 package dev.kaptan.exploration.run;
 
+import dev.kaptan.exploration.judge.RunFailure;
+
 import java.util.function.Consumer;
 
 /** One life of an operator, in this JVM or as a process. */

@@ -8,6 +8,7 @@ import dev.kaptan.cluster.intercept.ClientRequest;
 import dev.kaptan.cluster.intercept.OpenWatches;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.exploration.fault.WriteFaultInjector;
+import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.observation.timeline.Timeline;
 
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * Starts, kills and restarts an operator. A killed instance in this JVM still runs until it has
@@ -46,6 +48,9 @@ final class OperatorSupervisor implements AutoCloseable {
     private final AtomicInteger writes = new AtomicInteger();
     private final AtomicLong bodyBytes = new AtomicLong();
     private final AtomicReference<@Nullable RunFailure> failure = new AtomicReference<>();
+    private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger responses = new AtomicInteger();
+    private volatile boolean requestExpected;
     private volatile Life current;
     private volatile CompletableFuture<?> starting = CompletableFuture.completedFuture(null);
     private boolean closed;
@@ -104,7 +109,17 @@ final class OperatorSupervisor implements AutoCloseable {
                                                 request)));
             }
             if (!killed) {
-                return faults.intercept(request, next);
+                requestExpected = false;
+                inFlight.incrementAndGet();
+                try {
+                    return faults.intercept(request, next);
+                } finally {
+                    if (!request.resource()
+                            .equals("leases")) { // a leader renews its Lease while it is idle
+                        responses.incrementAndGet();
+                    }
+                    inFlight.decrementAndGet();
+                }
             }
             if (request.info().verb().equals("watch")) {
                 return next.proceed();
@@ -197,6 +212,21 @@ final class OperatorSupervisor implements AutoCloseable {
         if (starting.isCompletedExceptionally()) {
             throw new IllegalStateException("cannot restart the operator", starting.exceptionNow());
         }
+    }
+
+    /** Counts the operator as active until its next request, which it must repeat. */
+    void expectRequest() {
+        requestExpected = true;
+    }
+
+    /** Returns a check of whether the operator has used the API since the previous check. */
+    BooleanSupplier activity() {
+        var seen = new AtomicInteger(responses.get());
+        return () -> {
+            boolean waiting = requestExpected || inFlight.get() > 0;
+            int count = responses.get();
+            return seen.getAndSet(count) != count || waiting;
+        };
     }
 
     boolean isRunning() {

@@ -3,80 +3,89 @@ package dev.kaptan.exploration.run;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.fault.WriteFaultInjector;
+import dev.kaptan.exploration.judge.Goal;
+import dev.kaptan.exploration.judge.RunFailure;
+import dev.kaptan.exploration.judge.RunPlan;
+import dev.kaptan.exploration.judge.RunResult;
+import dev.kaptan.exploration.judge.RunResult.Ending;
+import dev.kaptan.exploration.judge.RunSettings;
+import dev.kaptan.exploration.judge.RunTrace;
+import dev.kaptan.exploration.judge.Scenario;
+import dev.kaptan.exploration.judge.Step;
+import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.cluster.Poller;
+import dev.kaptan.observation.cluster.UserClient;
+import dev.kaptan.observation.gateway.ClusterGateway;
+import dev.kaptan.observation.settling.Sample;
+import dev.kaptan.observation.settling.Sample.Signal;
+import dev.kaptan.observation.settling.Settling;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.FinalStateReader;
-import dev.kaptan.observation.state.GeneratedNames;
-import dev.kaptan.observation.state.Variation;
-import dev.kaptan.observation.timeline.NewWrites;
 import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.util.Collections;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** An operator on a cluster, from its start until the cluster has settled after the last step. */
-public final class SupervisedRun implements AutoCloseable {
+/** One planned run, from the operator's start until the cluster has settled after the last step. */
+final class SupervisedRun implements AutoCloseable {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-
-    /** A state is read once the writes pause for this long. */
-    private static final Duration READ_DELAY = Duration.ofMillis(15);
-
-    /** A step ends after this many timeouts, even if the operator keeps making progress. */
-    private static final int MAX_TIMEOUTS = 12;
+    /** The longest time for which events are withheld, in quiet periods. */
+    private static final int MAX_STALE_PERIODS = 20;
 
     private static final int MAX_REPEATED_WRITES = 5;
 
     private final Testbed testbed;
-    private final Timeline timeline;
+    private final RunPlan plan;
     private final RunSettings settings;
-    private final Variation variation;
+    private final InstantSource clock;
+    private final Timeline timeline;
+    private final FinalStateReader states;
     private final WriteFaultInjector faults;
     private final OperatorSupervisor operator;
-    private final FinalStateReader states;
+    private final StepPerformer steps;
+    private final PermissionRecorder permissions;
     private final CountDownLatch lastActionDone = new CountDownLatch(1);
     private volatile @Nullable RunFailure interferenceFailure;
+    private volatile @Nullable Thread catchingUp;
+    private volatile FinalState state = FinalState.EMPTY;
+    private long readPosition;
     private long lastStepPosition;
-    private FinalState state = FinalState.EMPTY;
 
-    SupervisedRun(
-            Testbed testbed,
-            RunSettings settings,
-            Variation variation,
-            @Nullable Injection injection) {
+    SupervisedRun(Testbed testbed, RunPlan plan, RunSettings settings, InstantSource clock) {
         this.testbed = testbed;
+        this.plan = plan;
         this.settings = settings;
-        this.variation = variation;
-        var cluster = testbed.cluster();
-        timeline = cluster.timeline();
-        var names = new GeneratedNames(timeline, variation);
-        states = new FinalStateReader(cluster.store(), timeline, names, settings.ignoredFields());
+        this.clock = clock;
+        timeline = testbed.cluster().timeline();
+        states = new FinalStateReader(plan.variation(), settings.ignoredFields());
         faults =
                 new WriteFaultInjector(
-                        cluster,
-                        names,
-                        new FaultEffects(injection),
-                        injection == null ? null : injection.fault(),
-                        settings.quietPeriod());
+                        testbed.cluster(), plan.variation(), new FaultEffects(), plannedFault());
         operator = new OperatorSupervisor(testbed, faults);
+        steps = new StepPerformer(testbed, operator);
+        permissions = new PermissionRecorder(testbed);
+    }
+
+    private @Nullable Fault plannedFault() {
+        var injection = plan.key().injection();
+        return injection == null ? null : injection.fault();
     }
 
     private final class FaultEffects implements WriteFaultInjector.Effects {
-
-        private final @Nullable Injection injection;
-
-        FaultEffects(@Nullable Injection injection) {
-            this.injection = injection;
-        }
-
         @Override
         public ApiException restartOperator() {
             operator.restart();
@@ -88,168 +97,227 @@ public final class SupervisedRun implements AutoCloseable {
         public void interfere() throws InterruptedException {
             lastActionDone.await(settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
             try {
-                Objects.requireNonNull(injection).control().action().perform(SupervisedRun.this);
-            } catch (RunFailure | ApiException thrown) {
-                interferenceFailure = RunFailure.of(thrown);
+                steps.perform(
+                        Objects.requireNonNull(plan.key().injection()).control().step(), state);
+            } catch (RunFailure failure) {
+                interferenceFailure = failure;
             }
         }
-    }
 
-    void startOperator() {
-        operator.start();
-    }
-
-    /** Kills the operator, and starts it again. */
-    public void restartOperator() {
-        timeline.note("kaptan", "restarts the operator");
-        operator.restart();
-    }
-
-    /** Runs the user's own test. */
-    public void test() throws InterruptedException {
-        try {
-            testbed.test(operator::requireHealthy);
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw RunFailure.ofTest(thrown);
+        @Override
+        public void expectRequest() {
+            operator.expectRequest();
         }
-    }
 
-    public UserClient user() {
-        return new UserClient(testbed.cluster());
-    }
-
-    /** Returns the state in which the previous step ended. */
-    public FinalState state() {
-        return state;
-    }
-
-    boolean faultInjected() {
-        return faults.hasInjected();
-    }
-
-    /** Performs the step whose writes are listed, and may get the fault. */
-    void performLast(Scenario.Action action) throws InterruptedException {
-        lastStepPosition = timeline.position();
-        faults.arm();
-        try {
-            action.perform(this);
-        } finally {
-            lastActionDone.countDown();
+        /** The fault may occur while the user's test blocks the run's thread. */
+        @Override
+        public void whenAtRest(Runnable action) {
+            catchingUp =
+                    BlockingIoThreads.builder()
+                            .name("kaptan-stale-cache")
+                            .start(() -> {
+                                try {
+                                    awaitRest();
+                                    action.run();
+                                } catch (InterruptedException closing) {
+                                    Thread.currentThread().interrupt();
+                                }
+                            });
         }
     }
 
     /**
-     * Waits until the state meets a goal and nothing has happened for a period, or until the
-     * operator has made no progress for the timeout.
-     *
-     * @throws RunFailure if the state still changes then
+     * An operator that has just started pauses before its first sync, for its caches or a Lease.
      */
-    FinalState settle(Goal goal, Duration period) throws InterruptedException {
+    private void awaitRest() throws InterruptedException {
+        var quiet =
+                Fault.OLDER_STATE.equals(plannedFault())
+                        ? settings.longQuietPeriod()
+                        : settings.quietPeriod();
         operator.awaitStart();
-        var changes = new Changes(goal);
-        var unchangedPeriod = Collections.max(List.of(period, settings.longQuietPeriod()));
-        while (true) {
+        var poller = new Poller(clock);
+        var longest = settings.quietPeriod().multipliedBy(MAX_STALE_PERIODS);
+        var settling =
+                Settling.since(poller.instant(), new Settling.Limits(quiet, longest, longest));
+        var end = poller.instant().plus(longest);
+        var activity = operator.activity();
+        while (settling.status() == Settling.Status.WAITING && poller.instant().isBefore(end)) {
+            poller.await();
+            settling =
+                    after(
+                            settling,
+                            new Sample(poller.instant(), List.of(), signals(activity)),
+                            timeline.position());
+        }
+    }
+
+    private Set<Signal> signals(BooleanSupplier activity) {
+        var signals = EnumSet.noneOf(Signal.class);
+        if (activity.getAsBoolean()) {
+            signals.add(Signal.CLIENT_REQUESTS);
+        }
+        if (operator.isBusy()) {
+            signals.add(Signal.CLIENT_COMPUTES);
+        }
+        return signals;
+    }
+
+    /**
+     * Asks the components only if nothing else keeps the wait going, since that scans all their
+     * queues.
+     *
+     * @param position that of the timeline at the sample
+     */
+    private Settling after(Settling settling, Sample sample, long position) {
+        var next = settling.after(sample);
+        if (next.status() != Settling.Status.SETTLED
+                || (testbed.cluster().busy().isEmpty() && timeline.position() == position)) {
+            return next;
+        }
+        var signals = EnumSet.of(Signal.COMPONENTS_BUSY);
+        signals.addAll(sample.signals());
+        return settling.after(new Sample(sample.time(), sample.entries(), signals));
+    }
+
+    /** Takes all steps, unless an earlier one does not end as in other runs. */
+    RunResult perform() throws InterruptedException {
+        var scenario = plan.key().scenario();
+        var current = scenario;
+        try {
+            var revisions = new ArrayList<>(List.of(0L, 0L));
+            for (int i = 0; i < plan.earlier().size(); i++) {
+                current = scenario.prefixes().get(i);
+                lastStepPosition = timeline.position();
+                steps.perform(current.step(), state);
+                revisions.add(revisionAfterUser());
+                if (!settle(plan.earlier().get(i), false)) {
+                    return result(current, null, Ending.UNEXPECTED);
+                }
+            }
+            current = scenario;
+            return performLast(revisions.get(revisions.size() - 2));
+        } catch (RunFailure failure) {
+            return result(current, failure, Ending.UNEXPECTED);
+        }
+    }
+
+    /** Returns the revision of the user's last write in the current step, or 0. */
+    private long revisionAfterUser() {
+        return timeline.since(lastStepPosition).stream()
+                .mapToLong(each ->
+                        each instanceof TimelineEntry.Write write
+                                        && write.client().equals(UserClient.NAME)
+                                ? write.revision()
+                                : 0)
+                .max()
+                .orElse(0);
+    }
+
+    private RunResult performLast(long olderRevision) throws InterruptedException {
+        var scenario = plan.key().scenario();
+        lastStepPosition = timeline.position();
+        faults.arm(olderRevision);
+        try {
+            steps.perform(scenario.step(), state);
+        } finally {
+            lastActionDone.countDown();
+        }
+        var wait =
+                plannedFault() == null
+                        ? plan.last()
+                        : new RunPlan.Wait(
+                                now ->
+                                        (faults.hasInjected()
+                                                        ? plan.afterFault()
+                                                        : plan.last().goal())
+                                                .unmetBy(now),
+                                plan.last().limits());
+        if (settle(wait, true)) {
+            return result(scenario, null, Ending.EXPECTED);
+        }
+        var result = result(scenario, null, Ending.UNEXPECTED);
+        return plan.key().purpose().triesRestart() ? result.with(tryRestart(wait.goal())) : result;
+    }
+
+    private Ending tryRestart(Goal goal) throws InterruptedException {
+        var period = settings.longQuietPeriod();
+        try {
+            steps.perform(new Step.Restart(), state);
+            return settle(
+                            new RunPlan.Wait(
+                                    goal,
+                                    new Settling.Limits(
+                                            settings.quietPeriod(),
+                                            period,
+                                            period.multipliedBy(2))),
+                            true)
+                    ? Ending.REPAIRED_BY_RESTART
+                    : Ending.UNREPAIRED;
+        } catch (RunFailure inconclusive) {
+            return Ending.UNEXPECTED;
+        }
+    }
+
+    /**
+     * Waits until the cluster has settled, or has made no progress for the timeout.
+     *
+     * @param last false if the operator may still compute once the state is the expected one
+     * @return whether the state meets the goal
+     * @throws RunFailure if the operator fails, or the state still changes at the timeout
+     */
+    private boolean settle(RunPlan.Wait wait, boolean last) throws InterruptedException {
+        operator.awaitStart();
+        var poller = new Poller(clock);
+        var settling = Settling.since(poller.instant(), wait.limits());
+        var activity = operator.activity();
+        boolean met = wait.goal().unmetBy(state).isEmpty();
+        while (settling.status() == Settling.Status.WAITING) {
+            poller.await();
             operator.requireHealthy();
             if (interferenceFailure != null) {
                 throw interferenceFailure;
             }
-            boolean current = changes.update();
-            // An operator that polls, or rewrites timestamps, delays the end but does not prevent
-            // it.
-            boolean finished =
-                    (current && isSilent(period))
-                            || (hasPassed(unchangedPeriod, changes.changedAt)
-                                    && (goal != Goal.NONE
-                                            || !(operator.isBusy() || faults.isRequestInFlight())));
-            if (changes.met && finished && testbed.cluster().busy().isEmpty()) {
-                return state;
+            var time = poller.instant();
+            var signals = signals(activity);
+            var withholding = catchingUp;
+            if (!operator.isRunning() || (withholding != null && withholding.isAlive())) {
+                signals.add(Signal.SUSPENDED);
             }
-            if (hasPassed(
-                            settings.timeout().plus(changes.met ? unchangedPeriod : Duration.ZERO),
-                            changes.progressAt)
-                    || hasPassed(
-                            settings.timeout().multipliedBy(MAX_TIMEOUTS).plus(unchangedPeriod),
-                            changes.startedAt)) {
-                if (hasPassed(
-                        Collections.min(
-                                List.of(
-                                        settings.longQuietPeriod(),
-                                        settings.timeout().dividedBy(2))),
-                        changes.changedAt)) {
-                    return state;
+            var entries = timeline.since(readPosition);
+            if (!entries.isEmpty()) {
+                var before = state;
+                readPosition += entries.size();
+                state = states.add(entries).read();
+                met = wait.goal().unmetBy(state).isEmpty();
+                if (!plan.variation().differences(before, state).isEmpty()) {
+                    signals.add(Signal.STATE_CHANGED);
                 }
-                throw neverSettles(changes.from);
             }
-            Thread.sleep(POLL_INTERVAL);
-        }
-    }
-
-    /** Follows the state while a step settles. Times are those of {@link System#nanoTime}. */
-    private final class Changes {
-
-        private final Goal goal;
-        private final NewWrites newWrites = new NewWrites();
-        private final long from = timeline.position();
-        private final long startedAt = System.nanoTime();
-        private long changedAt = startedAt;
-
-        /** The time of the last write that did not repeat an earlier one. */
-        private long progressAt = startedAt;
-
-        private long readAt = startedAt;
-        private long readPosition = -1;
-        private boolean met;
-
-        Changes(Goal goal) {
-            this.goal = goal;
-        }
-
-        /** Returns whether the state is up to date, and no fault is in effect. */
-        boolean update() {
-            long position = timeline.position();
-            if (position != readPosition
-                    && (timeline.quietFor().compareTo(READ_DELAY) >= 0
-                            || hasPassed(settings.quietPeriod(), readAt))) {
-                read();
-                readPosition = position;
+            if (!wait.goal().equals(Goal.NONE)) {
+                signals.add(met ? Signal.GOAL_MET : Signal.GOAL_UNMET);
             }
-            if (!operator.isRunning() || faults.isCacheStale()) {
-                changedAt = System.nanoTime();
-                progressAt = changedAt;
-                return false;
+            if (met && !last) {
+                signals.remove(Signal.CLIENT_COMPUTES);
             }
-            return timeline.position() == readPosition;
+            settling =
+                    after(settling, new Sample(time, withoutSetup(entries), signals), readPosition);
         }
-
-        private void read() {
-            var before = state;
-            state = states.read();
-            met = goal.unmetBy(state).isEmpty();
-            boolean changed = !variation.differences(before, state).isEmpty();
-            boolean novel =
-                    !newWrites.among(timeline.since(Math.max(from, readPosition))).isEmpty();
-            readAt = System.nanoTime();
-            changedAt = changed ? readAt : changedAt;
-            progressAt = novel ? readAt : progressAt;
+        if (settling.status() == Settling.Status.RESTLESS) {
+            throw neverSettles(wait.limits().timeout());
         }
+        return met;
     }
 
-    private static boolean hasPassed(Duration period, long sinceNanos) {
-        return System.nanoTime() - sinceNanos >= period.toNanos();
+    /** The summary of a large CRD would take longer than a run. */
+    private static List<TimelineEntry> withoutSetup(List<TimelineEntry> entries) {
+        return entries.stream()
+                .filter(each -> !each.client().equals(ClusterGateway.SETUP))
+                .toList();
     }
 
-    private boolean isSilent(Duration period) {
-        return timeline.quietFor().compareTo(period) >= 0
-                && !faults.isOperatorActive(period)
-                // A sample of the CPU time takes longer than the pause between two steps.
-                && (period.compareTo(settings.quietPeriod()) < 0 || !operator.isBusy());
-    }
-
-    private RunFailure neverSettles(long from) {
+    private RunFailure neverSettles(Duration timeout) {
         var repeated =
-                timeline.since(from).stream()
+                timeline.since(lastStepPosition).stream()
                         .collect(
                                 Collectors.groupingBy(
                                         TimelineEntry::summary, Collectors.counting()))
@@ -266,29 +334,29 @@ public final class SupervisedRun implements AutoCloseable {
                         : "The operator has not restarted";
         return new RunFailure(
                 RunFailure.Reason.NEVER_SETTLES,
-                "%s within %d ms:%s".formatted(problem, settings.timeout().toMillis(), repeated));
+                "%s within %s:%s".formatted(problem, GoDuration.format(timeout), repeated));
     }
 
-    /** Returns the result of the run so far, as one of a scenario. */
-    RunResult result(
-            Scenario scenario,
-            @Nullable Fault fault,
-            @Nullable RunFailure failure,
-            boolean failed) {
-        var injected = faults.hasInjected() ? fault : null;
-        return new RunResult(
-                scenario,
-                injected,
-                state,
-                failure,
-                faults.points(),
-                timeline.since(0),
-                timeline.since(lastStepPosition),
-                testbed.diagnostics(injected, failed));
+    private RunResult result(Scenario scenario, @Nullable RunFailure failure, Ending ending) {
+        var injected = faults.hasInjected() ? plannedFault() : null;
+        var trace =
+                new RunTrace(
+                        timeline.since(0),
+                        timeline.since(lastStepPosition),
+                        faults.points(),
+                        steps.acceptedEdits(),
+                        permissions.requests(),
+                        permissions.denials(),
+                        testbed.diagnostics(plan.key(), ending != Ending.EXPECTED));
+        return new RunResult(scenario, injected, state, failure, ending, trace);
     }
 
     @Override
     public void close() {
+        var withholding = catchingUp;
+        if (withholding != null) {
+            withholding.interrupt();
+        }
         operator.close();
     }
 }

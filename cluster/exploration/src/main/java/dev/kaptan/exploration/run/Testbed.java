@@ -1,11 +1,9 @@
 package dev.kaptan.exploration.run;
 
 import dev.kaptan.cluster.intercept.Caller;
-import dev.kaptan.exploration.fault.Fault;
+import dev.kaptan.exploration.judge.RunPlan;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.authentication.User;
-
-import org.jspecify.annotations.Nullable;
 
 /** The cluster of one run, set up for an operator that has not started yet. */
 public interface Testbed extends AutoCloseable {
@@ -31,7 +29,7 @@ public interface Testbed extends AutoCloseable {
      *
      * @param failed whether the run has ended with a problem
      */
-    String diagnostics(@Nullable Fault fault, boolean failed);
+    String diagnostics(RunPlan.Key run, boolean failed);
 
     @Override
     void close();

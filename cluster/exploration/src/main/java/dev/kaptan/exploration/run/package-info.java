@@ -1,6 +1,6 @@
 /**
- * The engine of exploration: runs scenarios with and without a fault, and decides whether a fault
- * is to blame.
+ * Performs the runs that the judge asks for: starts a cluster and the operator, takes the steps,
+ * and waits until the cluster has settled.
  */
 @NullMarked
 package dev.kaptan.exploration.run;

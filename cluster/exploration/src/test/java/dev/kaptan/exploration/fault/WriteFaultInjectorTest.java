@@ -8,7 +8,6 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.observation.cluster.TestCluster;
-import dev.kaptan.observation.state.GeneratedNames;
 import dev.kaptan.observation.state.Variation;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -17,7 +16,6 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -36,10 +34,10 @@ class WriteFaultInjectorTest {
                         clock -> InMemoryServerSettings.of(clock, 6443, true),
                         KaptanCluster.builder())) {
             var fault =
-                    WriteFault.CONFLICT.at(
+                    FaultType.CONFLICT.at(
                             new OperatorWrite(List.of("update", "configmaps", "ada"), 1));
-            var names = new GeneratedNames(cluster.timeline(), new Variation());
-            var injector = new WriteFaultInjector(cluster, names, null, fault, Duration.ZERO);
+
+            var injector = new WriteFaultInjector(cluster, Variation.NONE, null, fault);
             var client =
                     cluster.client(
                             new Caller(
@@ -57,7 +55,7 @@ class WriteFaultInjectorTest {
                                             .build())
                             .create();
             var updates = new LinkedBlockingQueue<ConfigMap>();
-            injector.arm();
+            injector.arm(0);
 
             try (var informer = maps.withName("ada").inform(recordingUpdates(updates))) {
                 assertThatThrownBy(() -> maps.resource(created).update())

@@ -14,12 +14,15 @@ import dev.kaptan.observation.cluster.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads a project in the layout that Kubebuilder scaffolds. */
 class OperatorManifestsTest {
@@ -105,15 +108,21 @@ class OperatorManifestsTest {
                 """);
     }
 
-    private OperatorManifests read(String crds) throws IOException {
-        return OperatorManifests.read(
+    private OperatorManifests read(String crds, String... deployment) throws IOException {
+        return OperatorManifests.of(
                 new OperatorManifests.Sources(
-                        List.of(config.resolve(crds)),
+                        files(crds),
                         List.of(),
-                        List.of(config.resolve("samples")),
-                        List.of(config.resolve("rbac")),
-                        List.of(config.resolve("webhook")),
+                        files("samples"),
+                        List.of(),
+                        files("rbac"),
+                        files("webhook"),
+                        files(deployment),
                         null));
+    }
+
+    private List<Manifest> files(String... names) throws IOException {
+        return ManifestFiles.read(Stream.of(names).map(config::resolve).toList());
     }
 
     @Test
@@ -159,5 +168,37 @@ class OperatorManifestsTest {
                 "{apiVersion: example.com/v1, kind: Queue, metadata: {name: b}}");
         assertThatThrownBy(() -> read("crd"))
                 .hasMessageContainingAll("other.yaml", "Queue", "--crds");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POD_NAMESPACE, system", "WATCH_NAMESPACE, shop"})
+    void theOperatorStaysInItsNamespaceUnlessItWatchesOnlyThat(String variable, String namespace)
+            throws IOException {
+        write(
+                "samples/cache.yaml",
+                "{apiVersion: example.com/v1, kind: Cache, metadata: {name: a, namespace: shop}}");
+        write(
+                "manager.yaml",
+                """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: controller-manager, namespace: system}
+                spec:
+                  template:
+                    spec:
+                      containers:
+                        - {name: kube-rbac-proxy, args: [--upstream]}
+                        - name: manager
+                          command: [/manager, --v=2]
+                          args: [--leader-elect]
+                          env: [{name: %s, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
+                """
+                        .formatted(variable));
+
+        var manifests = read("crd", "manager.yaml");
+
+        assertThat(manifests.roles().user().name())
+                .isEqualTo("system:serviceaccount:" + namespace + ":controller-manager");
+        assertThat(manifests.deployment().arguments()).containsExactly("--v=2", "--leader-elect");
     }
 }

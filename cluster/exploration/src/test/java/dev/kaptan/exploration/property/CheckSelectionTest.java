@@ -12,7 +12,7 @@ class CheckSelectionTest {
     @ParameterizedTest
     @EnumSource
     void everyPropertyCanBeSelectedForReplay(Property property) {
-        assertThat(new CheckSelection(Set.of(), property.id(), 1, 0).properties())
+        assertThat(new CheckSelection(Set.of(), property.id(), 1, 0, null).properties())
                 .contains(property, Property.DETERMINISTIC, Property.PERMISSIONS);
     }
 }

@@ -23,10 +23,11 @@ class HealingChecksTest {
                                         Map.of(),
                                         Set.of(),
                                         "operator",
+                                        1,
                                         Json.object().put("kind", "Secret")))
                         .toList();
 
-        assertThat(new HealingChecks(null).checks(children))
+        assertThat(HealingChecks.checks(children))
                 .extracting(Check::id)
                 .containsExactly(
                         "heals:delete:Secret/a/token",

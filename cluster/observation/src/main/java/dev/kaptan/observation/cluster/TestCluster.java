@@ -5,6 +5,7 @@ import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.engine.server.RequestDecorator;
+import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The preset of {@code @KaptanTest} and {@code kaptan explore}: a cluster in memory with a
@@ -52,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
     private final AdvanceableClock clock;
     private final Timeline timeline;
     private final WebhookRoutes webhooks = new WebhookRoutes();
-    private final PodScript script;
+    private volatile PodScript script;
     private final RecordingStore store;
     private final ClusterGateway gateway;
 
@@ -121,7 +123,25 @@ public final class TestCluster implements AutoCloseable {
 
         @Override
         public PodScript script() {
-            return script;
+            return (pod, container) -> script.of(pod, container);
+        }
+
+        @Override
+        public BackendForwarder forwarder(BackendForwarder simulated) {
+            return (target, exchange) -> {
+                try {
+                    simulated.forward(target, exchange);
+                } catch (ApiException rejection) {
+                    var info = exchange.context().info();
+                    timeline.rejected(
+                            Timeline.NODES,
+                            "%s of %s %s"
+                                    .formatted(info.subresource(), info.resource(), info.name()),
+                            rejection.code(),
+                            String.valueOf(rejection.getMessage()));
+                    throw rejection;
+                }
+            };
         }
     }
 
@@ -155,6 +175,11 @@ public final class TestCluster implements AutoCloseable {
                                             .start(task));
         }
         return components;
+    }
+
+    /** Replaces the script of the containers, given the current one. */
+    public synchronized void changeScript(UnaryOperator<PodScript> change) {
+        script = change.apply(script);
     }
 
     /** Returns whether the components have been needed so far. */

@@ -34,6 +34,9 @@ import java.util.regex.Pattern;
 /** Decorates the handler chain with a test's interceptors and its timeline. Thread-safe. */
 public final class ClusterGateway {
 
+    /** The client that prepares the cluster. */
+    public static final String SETUP = "kaptan";
+
     private static final String CONTROLLER_PREFIX = "system:serviceaccount:kube-system:";
 
     /** The messages of RBAC, as opposed to those of admission. */
@@ -71,7 +74,10 @@ public final class ClusterGateway {
         interceptors.add(interceptor);
     }
 
-    /** Reports the requests that RBAC denies, and then executes them for the administrator. */
+    /**
+     * Reports the requests of the operator that RBAC denies, and then executes them for the
+     * administrator.
+     */
     public void overrideDenials(BiConsumer<ClientRequest, ApiException> listener) {
         denials = listener;
     }
@@ -136,6 +142,7 @@ public final class ClusterGateway {
         } catch (ApiException rejection) {
             var listener = denials;
             if (listener == null
+                    || !client.caller().name().equals(Caller.OPERATOR)
                     || rejection.code() != HttpURLConnection.HTTP_FORBIDDEN
                     || !DENIAL.matcher(String.valueOf(rejection.getMessage())).find()) {
                 throw rejection;
@@ -163,7 +170,7 @@ public final class ClusterGateway {
      */
     public void send(String method, String path, String contentType, String json) {
         send(
-                "kaptan",
+                SETUP,
                 InMemoryApiServer.request(method, path, QueryParameters.NONE, contentType, json));
     }
 
@@ -183,10 +190,27 @@ public final class ClusterGateway {
      * @throws ApiException if the request fails
      */
     public JsonNode get(String path) {
-        var request = InMemoryApiServer.request("GET", path, QueryParameters.NONE, "", "");
+        return document(
+                call(SETUP, InMemoryApiServer.request("GET", path, QueryParameters.NONE, "", "")));
+    }
+
+    /**
+     * Like {@link #send}, and returns the response.
+     *
+     * @throws ApiException if the request fails
+     */
+    public JsonNode post(String path, String json) {
+        return document(
+                send(
+                        SETUP,
+                        InMemoryApiServer.request(
+                                "POST", path, QueryParameters.NONE, "application/json", json)));
+    }
+
+    private static JsonNode document(ApiResponse response) {
         var body = new ByteArrayOutputStream();
         try {
-            ((ApiResponse.Document) call("kaptan", request)).content().writeTo(body);
+            ((ApiResponse.Document) response).content().writeTo(body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,9 +1,8 @@
 package dev.kaptan.observation.state;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.observation.timeline.ObjectFields;
-import dev.kaptan.observation.timeline.RecordingStore;
-import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -14,12 +13,16 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the objects that a user and the operator wrote, and masks what differs between runs. */
+/**
+ * Derives a {@link FinalState} from a timeline alone, and masks what differs between runs. It takes
+ * the timeline in parts, so that only changed objects are read again. Not thread-safe.
+ */
 public final class FinalStateReader {
 
     private static final String MONTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*";
@@ -49,6 +52,7 @@ public final class FinalStateReader {
                     Map.entry(
                             Pattern.compile("\\b(10\\.(96|24[4-7])\\.\\d+|192\\.0\\.2)\\.\\d+\\b"),
                             "<ip>"),
+                    Map.entry(Pattern.compile("\\b127\\.0\\.0\\.1:\\d{5}\\b"), "127.0.0.1:<port>"),
                     Map.entry(Pattern.compile("kube-api-access-\\w{5}"), "kube-api-access-*"));
 
     /**
@@ -58,22 +62,17 @@ public final class FinalStateReader {
             Pattern.compile(
                     ".*\\.(nodePort|healthCheckNodePort|resourceVersion|javaoperatorsdk\\.io/previous)");
 
-    private final RecordingStore store;
-    private final Timeline timeline;
     private final GeneratedNames names;
     private final Map<String, List<String>> ignoredFields;
+    private final Map<String, List<TimelineEntry.Write>> writesByKey = new LinkedHashMap<>();
+    private final Map<String, ObjectState> current = new HashMap<>();
+    private final Map<String, ObjectState> initial = new HashMap<>();
 
     /**
      * @param ignoredFields dotted paths by kind
      */
-    public FinalStateReader(
-            RecordingStore store,
-            Timeline timeline,
-            GeneratedNames names,
-            Map<String, List<String>> ignoredFields) {
-        this.store = store;
-        this.timeline = timeline;
-        this.names = names;
+    public FinalStateReader(Variation variation, Map<String, List<String>> ignoredFields) {
+        names = new GeneratedNames(variation);
         this.ignoredFields = ignoredFields;
     }
 
@@ -82,39 +81,91 @@ public final class FinalStateReader {
         return VOLATILE_FIELD.matcher(path).matches();
     }
 
+    /** A large CRD costs more to read than all other objects. */
+    static boolean isCrd(TimelineEntry.Write write) {
+        return write.key().contains("/customresourcedefinitions/");
+    }
+
+    private static boolean isByClient(TimelineEntry.Write write) {
+        return !write.author().isComponent() && !write.client().equals(ClusterGateway.SETUP);
+    }
+
+    /** Continues the timeline. */
+    public FinalStateReader add(List<TimelineEntry> entries) {
+        if (names.add(entries)) {
+            current.clear();
+        }
+        for (var entry : entries) {
+            if (entry instanceof TimelineEntry.Write write
+                    && (isByClient(write) || !isCrd(write))) {
+                writesByKey.computeIfAbsent(write.key(), any -> new ArrayList<>()).add(write);
+                current.remove(write.key());
+            }
+        }
+        return this;
+    }
+
+    /** Continues the timeline, and returns each version that its writes give an object. */
+    public List<ObjectState> versions(List<TimelineEntry> entries) {
+        var versions = new ArrayList<ObjectState>();
+        for (var entry : entries) {
+            add(List.of(entry));
+            if (entry instanceof TimelineEntry.Write write
+                    && isByClient(write)
+                    && !write.isDeletion()) {
+                versions.add(stateAfter(Objects.requireNonNull(writesByKey.get(write.key()))));
+            }
+        }
+        return versions;
+    }
+
+    /** Returns the state at the end of the timeline so far. */
     public FinalState read() {
-        var writesByKey =
-                timeline.since(0).stream()
-                        .filter(TimelineEntry.Write.class::isInstance)
-                        .map(TimelineEntry.Write.class::cast)
-                        .collect(
-                                Collectors.groupingBy(
-                                        TimelineEntry.Write::key,
-                                        LinkedHashMap::new,
-                                        Collectors.toList()));
         var objects = new ArrayList<ObjectState>();
-        writesByKey.forEach((key, all) -> {
-            var entry = store.get(key);
-            var writes = sinceCreation(all);
-            if (entry != null && writes.stream().anyMatch(write -> !write.author().isComponent())) {
-                var object = Json.parseObject(entry.value());
-                var first = writes.getFirst();
-                objects.add(
-                        new ObjectState(
-                                mask(ObjectFields.describe(object)),
-                                fields(object),
-                                ignored(object, writes),
-                                first.before() == null ? first.client() : "",
-                                object));
+        var background = new ArrayList<ObjectState>();
+        var earlier = new ArrayList<ObjectState>();
+        writesByKey.forEach((key, writes) -> {
+            if (!writes.getFirst().isCreation()
+                    && writes.stream().anyMatch(FinalStateReader::isByClient)) {
+                earlier.add(
+                        initial.computeIfAbsent(
+                                key, any -> state(writes.getFirst().previous(), List.of(), 0)));
+            }
+            if (!writes.getLast().isDeletion()) {
+                var state = current.computeIfAbsent(key, any -> stateAfter(writes));
+                boolean compared =
+                        state.kind().equals("PersistentVolumeClaim")
+                                || sinceCreation(writes).stream()
+                                        .anyMatch(FinalStateReader::isByClient);
+                (compared ? objects : background).add(state);
             }
         });
-        return new FinalState(objects);
+        return new FinalState(objects, background, earlier);
+    }
+
+    private ObjectState stateAfter(List<TimelineEntry.Write> writes) {
+        return state(
+                writes.getLast().object(),
+                sinceCreation(writes),
+                (int) writes.stream().filter(TimelineEntry.Write::isCreation).count());
+    }
+
+    private ObjectState state(ObjectNode object, List<TimelineEntry.Write> writes, int creations) {
+        return new ObjectState(
+                mask(ObjectFields.describe(object)),
+                fields(object),
+                ignored(object, writes),
+                writes.isEmpty() || !writes.getFirst().isCreation()
+                        ? ""
+                        : writes.getFirst().client(),
+                creations,
+                object);
     }
 
     /** Drops the writes to earlier objects of the same name. */
     private static List<TimelineEntry.Write> sinceCreation(List<TimelineEntry.Write> writes) {
         int first = writes.size() - 1;
-        while (first > 0 && writes.get(first).before() != null) {
+        while (first > 0 && !writes.get(first).isCreation()) {
             first--;
         }
         return writes.subList(first, writes.size());
@@ -150,8 +201,8 @@ public final class FinalStateReader {
     private Set<String> ignored(ObjectNode object, List<TimelineEntry.Write> writes) {
         var paths = new HashSet<>(ignoredFields.getOrDefault(Json.text(object, "kind"), List.of()));
         writes.stream()
-                .filter(write -> write.author().isComponent() && write.before() != null)
-                .flatMap(write -> write.changes().keySet().stream())
+                .filter(write -> write.author().isComponent() && !write.isCreation())
+                .flatMap(write -> write.changedPaths().stream())
                 .forEach(path ->
                         paths.add(
                                 path.startsWith("status.")

@@ -1,12 +1,12 @@
 package dev.kaptan.observation.state;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
 
 import tools.jackson.databind.JsonNode;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 /** The names with a random part in a run. Thread-safe. */
 public final class GeneratedNames {
 
-    private final Timeline timeline;
     private final Variation variation;
 
     /** The masked form of each name. A name that contains another one is replaced first. */
@@ -24,10 +23,7 @@ public final class GeneratedNames {
                             .reversed()
                             .thenComparing(Comparator.naturalOrder()));
 
-    private long position;
-
-    public GeneratedNames(Timeline timeline, Variation variation) {
-        this.timeline = timeline;
+    public GeneratedNames(Variation variation) {
         this.variation = variation;
     }
 
@@ -38,7 +34,6 @@ public final class GeneratedNames {
 
     /** Replaces the random part of every name in a text by an asterisk. */
     synchronized String mask(String text) {
-        readNewCreations();
         var result = text;
         for (var each : masked.entrySet()) {
             result = result.replace(each.getKey(), each.getValue());
@@ -46,27 +41,33 @@ public final class GeneratedNames {
         return result;
     }
 
-    private void readNewCreations() {
-        long end = timeline.position();
-        if (end == position) {
-            return;
-        }
-        for (var entry : timeline.since(position)) {
-            if (entry instanceof TimelineEntry.Write write && write.before() == null) {
-                add(write.object().path("metadata"));
+    /**
+     * Learns the names of the objects that some entries create.
+     *
+     * @return whether the operator has made one up, which it may have mentioned earlier
+     */
+    public synchronized boolean add(List<TimelineEntry> entries) {
+        boolean madeUp = false;
+        for (var entry : entries) {
+            if (entry instanceof TimelineEntry.Write write
+                    && write.isCreation()
+                    && !FinalStateReader.isCrd(write)) {
+                madeUp |= add(write.object().path("metadata"));
             }
         }
-        position = end;
+        return madeUp;
     }
 
     /** StatefulSet Pods have a generateName too, but their names end in an ordinal. */
-    private void add(JsonNode metadata) {
+    private boolean add(JsonNode metadata) {
         var prefix = Json.text(metadata, "generateName");
         var name = Json.text(metadata, "name");
         if (!prefix.isEmpty() && !name.matches(Pattern.quote(prefix) + "\\d{1,4}")) {
             masked.put(name, prefix + "*");
         } else if (!variation.withoutRandomParts(name).equals(name)) {
             masked.put(name, variation.withoutRandomParts(name));
+            return true;
         }
+        return false;
     }
 }

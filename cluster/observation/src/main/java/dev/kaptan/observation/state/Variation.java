@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * What differs between runs without a fault, such as generated passwords. It compares states
- * without those parts. Thread-safe.
+ * without those parts. Immutable.
  */
 public final class Variation {
 
@@ -31,16 +31,36 @@ public final class Variation {
     /** The shortest part of a name that may be random. Shorter ones are indexes or words. */
     private static final int MIN_RANDOM_LENGTH = 4;
 
-    private final Set<String> fields = new ConcurrentSkipListSet<>();
-    private final Map<String, Set<Integer>> lines = new ConcurrentSkipListMap<>();
-    private final Map<String, Pattern> nameTemplates = new ConcurrentSkipListMap<>();
-    private final Set<String> stableNames = ConcurrentHashMap.newKeySet();
+    /** Operators that make up more kinds of names than this are not deterministic. */
+    private static final int MAX_NAME_TEMPLATES = 50;
 
-    /** Returns the missing and unexpected objects and the different fields, sorted by object. */
+    /** Compares everything. */
+    public static final Variation NONE = new Variation();
+
+    private final Set<String> fields = new TreeSet<>();
+    private final Map<String, Set<Integer>> lines = new TreeMap<>();
+    private final Map<String, Pattern> nameTemplates = new TreeMap<>();
+    private final Set<String> stableNames = new HashSet<>();
+
+    private Variation() {}
+
+    private Variation copy() {
+        var copy = new Variation();
+        copy.fields.addAll(fields);
+        lines.forEach((location, varying) -> copy.lines.put(location, new TreeSet<>(varying)));
+        copy.nameTemplates.putAll(nameTemplates);
+        copy.stableNames.addAll(stableNames);
+        return copy;
+    }
+
+    /**
+     * Returns the missing, unexpected and replaced objects and the different fields, sorted by
+     * object.
+     */
     public List<Difference> differences(FinalState expected, FinalState actual) {
-        var old = byName(expected);
-        var now = byName(actual);
-        return Stream.concat(old.keySet().stream(), now.keySet().stream())
+        var old = expected.byName(actual);
+        var now = actual.byName(expected);
+        return Stream.concat(expected.names(), actual.names())
                 .distinct()
                 .sorted()
                 .flatMap(name ->
@@ -50,10 +70,6 @@ public final class Variation {
                                 now.getOrDefault(name, List.of()))
                                 .stream())
                 .toList();
-    }
-
-    private static Map<String, List<ObjectState>> byName(FinalState state) {
-        return state.objects().stream().collect(Collectors.groupingBy(ObjectState::name));
     }
 
     /** Pairs each expected object with the closest actual one, exact matches first. */
@@ -82,7 +98,21 @@ public final class Variation {
         return differences;
     }
 
-    private List<Difference.Field> compare(ObjectState expected, ObjectState actual) {
+    @SuppressWarnings("ReferenceEquality") // consecutive states of a run share what has not changed
+    private List<Difference> compare(ObjectState expected, ObjectState actual) {
+        if (expected == actual) {
+            return List.of();
+        }
+        var differences = new ArrayList<Difference>(compareFields(expected, actual));
+        if (actual.creations() > expected.creations() && actual.isHarmedByReplacement()) {
+            differences.addFirst(
+                    new Difference.Replaced(
+                            expected.name(), expected.creations(), actual.creations()));
+        }
+        return differences;
+    }
+
+    private List<Difference.Field> compareFields(ObjectState expected, ObjectState actual) {
         return Stream.concat(expected.fields().keySet().stream(), actual.fields().keySet().stream())
                 .filter(path ->
                         !Objects.equals(expected.fields().get(path), actual.fields().get(path)))
@@ -123,15 +153,21 @@ public final class Variation {
                 .collect(Collectors.joining("\\n", "\"", "\""));
     }
 
-    /** Stops comparing a field, or only those lines of a text that differ here. */
-    public void learn(Difference.Field field) {
+    /** Returns a variation that ignores a field, or only those lines of a text that differ here. */
+    public Variation ignoring(Difference.Field field) {
+        var copy = copy();
+        copy.learn(field);
+        return copy;
+    }
+
+    private void learn(Difference.Field field) {
         var old = TextDiff.lines(Objects.requireNonNullElse(field.expected(), ""));
         var now = TextDiff.lines(Objects.requireNonNullElse(field.actual(), ""));
         if (old.size() == 1 || old.size() != now.size() || isReordered(old, now)) {
             fields.add(field.location());
             return;
         }
-        var varying = lines.computeIfAbsent(field.location(), any -> ConcurrentHashMap.newKeySet());
+        var varying = lines.computeIfAbsent(field.location(), any -> new TreeSet<>());
         IntStream.range(0, old.size())
                 .filter(i -> !old.get(i).equals(now.get(i)))
                 .forEach(varying::add);
@@ -164,24 +200,37 @@ public final class Variation {
                         .equals(NUMBER_OR_HASH.matcher(actual).replaceAll("0"))
                 || objects.stream().map(each -> each.fields().get(field.path())).distinct().count()
                         >= states.size()
+                || words(Stream.of(expected)).equals(words(Stream.of(actual)))
                 || objects.stream().map(Variation::words).distinct().count() == 1;
     }
 
     private static List<String> words(ObjectState object) {
-        return object.fields().entrySet().stream()
-                .filter(each -> !object.ignores(each.getKey()))
-                .flatMap(each -> Stream.of(each.getValue().split("\\\\n|\\W+", -1)))
+        return words(
+                object.fields().entrySet().stream()
+                        .filter(each -> !object.ignores(each.getKey()))
+                        .map(Map.Entry::getValue));
+    }
+
+    private static List<String> words(Stream<String> values) {
+        return values.map(each -> NUMBER_OR_HASH.matcher(each).replaceAll("0"))
+                .flatMap(each -> Stream.of(each.split("\\\\n|\\W+", -1)))
                 .sorted()
                 .toList();
     }
 
-    /**
-     * Learns the names with a random part that an operator makes up by itself.
-     *
-     * @return whether there are new ones; states that were read before are then out of date
-     */
-    public boolean learnNames(FinalState one, FinalState other) {
-        int known = nameTemplates.size();
+    /** Returns a variation that knows the names with a random part in two runs without a fault. */
+    public Variation withNamesOf(FinalState one, FinalState other) {
+        var copy = copy();
+        copy.learnNames(one, other);
+        return hasNamesOf(copy) || copy.nameTemplates.size() > MAX_NAME_TEMPLATES ? this : copy;
+    }
+
+    /** Returns whether states that were read with either variation can be compared. */
+    public boolean hasNamesOf(Variation other) {
+        return nameTemplates.keySet().equals(other.nameTemplates.keySet());
+    }
+
+    private void learnNames(FinalState one, FinalState other) {
         var onlyInOther = other.filter(each -> !one.contains(each.name())).objects();
         for (var object : one.objects()) {
             if (other.contains(object.name())) {
@@ -204,7 +253,6 @@ public final class Variation {
                                                                         + ",}\\Q"))));
             }
         }
-        return nameTemplates.size() > known;
     }
 
     private static String bareName(ObjectState object) {

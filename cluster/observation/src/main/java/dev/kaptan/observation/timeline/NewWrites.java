@@ -2,14 +2,14 @@ package dev.kaptan.observation.timeline;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
-/** Tells the writes that make progress from those that repeat an earlier one. Not thread-safe. */
+/** Tells the writes that make progress from those that repeat an earlier one. */
 public final class NewWrites {
-    private final Set<String> seen = new HashSet<>();
+    private NewWrites() {}
 
-    /** Returns the writes whose summary occurs for the first time, also across calls. */
-    public List<TimelineEntry> among(List<TimelineEntry> entries) {
+    /** Returns the writes whose summary occurs for the first time. */
+    public static List<TimelineEntry> among(List<TimelineEntry> entries) {
+        var seen = new HashSet<String>();
         return entries.stream()
                 .filter(each -> each instanceof TimelineEntry.Write && seen.add(each.summary()))
                 .toList();

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -61,6 +62,8 @@ public final class RecordingStore extends ForwardingKeyValueStore {
     public void rewrite(String uid) {
         entries()
                 .filter(entry ->
+                        new String(entry.value(), StandardCharsets.ISO_8859_1).contains(uid))
+                .filter(entry ->
                         Json.text(Json.parseObject(entry.value()), "metadata", "uid").equals(uid))
                 .forEach(entry -> super.put(entry.key(), entry.value(), entry.modRevision()));
     }
@@ -82,11 +85,12 @@ public final class RecordingStore extends ForwardingKeyValueStore {
         }
         var before = get(key);
         var outcome = write.get();
-        if (outcome instanceof WriteOutcome.Done) {
+        if (outcome instanceof WriteOutcome.Done done) {
             var author =
                     Objects.requireNonNullElseGet(
                             currentAuthor.get(), () -> new Author("apiserver", true, "write"));
-            timeline.write(author, key, before == null ? null : before.value(), after);
+            timeline.write(
+                    author, done.revision(), key, before == null ? null : before.value(), after);
         }
         return outcome;
     }

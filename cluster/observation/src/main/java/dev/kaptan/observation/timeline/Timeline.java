@@ -4,7 +4,6 @@ import dev.kaptan.cluster.intercept.Author;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,12 +12,14 @@ import java.util.List;
 /** The most recent writes, rejections and faults of a cluster, in order. Thread-safe. */
 public final class Timeline {
 
+    /** The client of a request that a simulated node could not serve, such as an exec. */
+    public static final String NODES = "nodes";
+
     private static final int CAPACITY = 20_000;
 
     private final InstantSource clock;
     private final Deque<TimelineEntry> entries = new ArrayDeque<>();
     private long position;
-    private long lastChangeNanos = System.nanoTime();
 
     public Timeline(InstantSource clock) {
         this.clock = clock;
@@ -36,9 +37,14 @@ public final class Timeline {
         add(new TimelineEntry.Rejected(clock.instant(), client, request, code, message));
     }
 
-    void write(Author author, String key, byte @Nullable [] before, byte @Nullable [] after) {
+    void write(
+            Author author,
+            long revision,
+            String key,
+            byte @Nullable [] before,
+            byte @Nullable [] after) {
         author.markWritten();
-        add(new TimelineEntry.Write(clock.instant(), author, key, before, after));
+        add(new TimelineEntry.Write(clock.instant(), author, revision, key, before, after));
     }
 
     private synchronized void add(TimelineEntry entry) {
@@ -47,7 +53,6 @@ public final class Timeline {
         }
         entries.addLast(entry);
         position++;
-        lastChangeNanos = System.nanoTime();
     }
 
     /** Returns the number of entries that were ever added. */
@@ -55,13 +60,10 @@ public final class Timeline {
         return position;
     }
 
-    /** Returns the real time since the last entry. */
-    public synchronized Duration quietFor() {
-        return Duration.ofNanos(System.nanoTime() - lastChangeNanos);
-    }
-
     /** Returns the retained entries from a position on. */
     public synchronized List<TimelineEntry> since(long from) {
-        return entries.stream().skip(Math.max(0, from - (position - entries.size()))).toList();
+        return from >= position
+                ? List.of()
+                : entries.stream().skip(Math.max(0, from - (position - entries.size()))).toList();
     }
 }

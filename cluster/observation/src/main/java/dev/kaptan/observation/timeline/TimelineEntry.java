@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -55,36 +56,95 @@ public sealed interface TimelineEntry {
         }
     }
 
-    /**
-     * A change to a stored object.
-     *
-     * @param before null for a creation
-     * @param after null for a deletion
-     */
-    @SuppressWarnings("ArrayRecordComponent") // shared with the store and never compared
-    record Write(
-            Instant time,
-            Author author,
-            String key,
-            byte @Nullable [] before,
-            byte @Nullable [] after)
-            implements TimelineEntry {
+    /** A change to a stored object. */
+    final class Write implements TimelineEntry {
+        private final Instant time;
+        private final Author author;
+        private final long revision;
+        private final String key;
+        private final byte @Nullable [] before;
+        private final byte @Nullable [] after;
+        private volatile @Nullable List<String> changedPaths;
+        private volatile @Nullable String action;
+
+        /**
+         * The arrays are shared with the store, and must not change.
+         *
+         * @param revision that of the store after this write
+         * @param before null for a creation
+         * @param after null for a deletion
+         */
+        public Write(
+                Instant time,
+                Author author,
+                long revision,
+                String key,
+                byte @Nullable [] before,
+                byte @Nullable [] after) {
+            this.time = time;
+            this.author = author;
+            this.revision = revision;
+            this.key = key;
+            this.before = before;
+            this.after = after;
+        }
+
+        @Override
+        public Instant time() {
+            return time;
+        }
 
         @Override
         public String client() {
             return author.name();
         }
 
+        public Author author() {
+            return author;
+        }
+
+        public long revision() {
+            return revision;
+        }
+
+        public String key() {
+            return key;
+        }
+
+        public boolean isCreation() {
+            return before == null;
+        }
+
+        public boolean isDeletion() {
+            return after == null;
+        }
+
         @Override
         public String action() {
-            var object = object();
-            var prefix = Json.text(object, "metadata", "generateName");
-            var target =
-                    prefix.isEmpty()
-                            ? ObjectFields.describe(object)
-                            : Json.text(object, "kind") + " " + prefix + "*";
-            var paths = before == null || after == null ? "" : " " + changes().keySet();
-            return author.verb() + " " + target + paths;
+            if (action == null) {
+                var object = object();
+                var prefix = Json.text(object, "metadata", "generateName");
+                var target =
+                        prefix.isEmpty()
+                                ? ObjectFields.describe(object)
+                                : Json.text(object, "kind") + " " + prefix + "*";
+                var paths = isCreation() || isDeletion() ? "" : " " + changedPaths();
+                action = author.verb() + " " + target + paths;
+            }
+            return action;
+        }
+
+        /** Returns the keys of {@link #changes}, without computing them again. */
+        public List<String> changedPaths() {
+            if (changedPaths == null) {
+                changedPaths = List.copyOf(changes().keySet());
+            }
+            return changedPaths;
+        }
+
+        /** Returns the object before this write, which must not be a creation. */
+        public ObjectNode previous() {
+            return Json.parseObject(Objects.requireNonNull(before));
         }
 
         /** Returns the newest state of the object. */

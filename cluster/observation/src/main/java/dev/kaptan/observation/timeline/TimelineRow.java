@@ -33,7 +33,7 @@ record TimelineRow(
                             write.author().verb()
                                     + " "
                                     + ObjectFields.describe(write.object())
-                                    + (write.after() == null ? ", which is now gone" : ""),
+                                    + (write.isDeletion() ? ", which is now gone" : ""),
                             write.changes().entrySet().stream()
                                     .flatMap(each -> lines(each.getKey(), each.getValue()))
                                     .toList());

@@ -2,47 +2,70 @@ package dev.kaptan.observation.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cluster.KaptanCluster;
-import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.cluster.intercept.Author;
+import dev.kaptan.observation.timeline.TimelineEntry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Compares the states of real clusters, each with the ConfigMaps of one imagined run. */
+/** Compares the states of imagined runs. */
 class FinalStateTest {
+    private static final String CLAIM = "PersistentVolumeClaim";
 
-    private final Variation variation = new Variation();
+    private Variation variation = Variation.NONE;
+
+    /**
+     * @param before the text of the object; null if it does not exist
+     */
+    private static TimelineEntry write(
+            String client, String kind, String name, String before, String after) {
+        return new TimelineEntry.Write(
+                Instant.EPOCH,
+                new Author(client, client.endsWith("controller"), "update"),
+                1,
+                kind + "/" + name,
+                object(kind, name, before),
+                object(kind, name, after));
+    }
+
+    private static byte[] object(String kind, String name, String text) {
+        var object = Json.object().put("apiVersion", "v1").put("kind", kind);
+        object.putObject("metadata").put("name", name).put("namespace", "default");
+        object.putObject("data").put("text", text);
+        return text == null ? null : Json.bytes(object);
+    }
+
+    private FinalState run(TimelineEntry... writes) {
+        var reader = new FinalStateReader(variation, Map.of());
+        Stream.of(writes).forEach(each -> reader.add(List.of(each)).read());
+        return reader.read();
+    }
 
     private FinalState run(Map<String, String> textsByName) {
-        try (var cluster =
-                new TestCluster(
-                        clock -> InMemoryServerSettings.of(clock, 6443, true),
-                        KaptanCluster.builder())) {
-            cluster.store().startRecording();
-            textsByName.forEach((name, text) -> {
-                var map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
-                map.putObject("metadata").put("name", name).put("namespace", "default");
-                map.putObject("data").put("text", text);
-                cluster.gateway()
-                        .send(
-                                "POST",
-                                "/api/v1/namespaces/default/configmaps",
-                                "application/json",
-                                map.toString());
-            });
-            return new FinalStateReader(
-                            cluster.store(),
-                            cluster.timeline(),
-                            new GeneratedNames(cluster.timeline(), variation),
-                            Map.of())
-                    .read();
-        }
+        return run(
+                new TreeMap<>(textsByName)
+                        .reversed().entrySet().stream()
+                                .map(each ->
+                                        write(
+                                                "operator",
+                                                "ConfigMap",
+                                                each.getKey(),
+                                                null,
+                                                each.getValue()))
+                                .toArray(TimelineEntry[]::new));
+    }
+
+    private List<String> describe(FinalState expected, FinalState actual) {
+        return variation.differences(expected, actual).stream().map(Difference::describe).toList();
     }
 
     private FinalState run(String text) {
@@ -79,7 +102,7 @@ class FinalStateTest {
     @Test
     void aLineThatVariesDoesNotHideTheOthers() {
         var expected = run("key=abc\nport=80");
-        variation.learn(difference(expected, run("key=xyz\nport=80")));
+        variation = variation.ignoring(difference(expected, run("key=xyz\nport=80")));
 
         assertThat(variation.differences(expected, run("key=new\nport=80"))).isEmpty();
         assertThat(difference(expected, run("key=new\nport=81")).describe())
@@ -104,11 +127,11 @@ class FinalStateTest {
 
     @Test
     void aNameThatTheOperatorMakesUpIsLearned() {
-        assertThat(
-                        variation.learnNames(
-                                run(Map.of("web-x7k2p", "", "web-config", "")),
-                                run(Map.of("web-9ddfq", "", "web-config", ""))))
-                .isTrue();
+        variation =
+                variation.withNamesOf(
+                        run(Map.of("web-x7k2p", "", "web-config", "")),
+                        run(Map.of("web-9ddfq", "", "web-config", "")));
+        assertThat(variation.hasNamesOf(Variation.NONE)).isFalse();
 
         var expected = run(Map.of("web-aaaaa", "", "web-config", "uses web-aaaaa"));
         assertThat(
@@ -128,5 +151,56 @@ class FinalStateTest {
                                                 "web-config",
                                                 "uses web-bbbbb"))))
                 .containsExactly(new Difference.Count("ConfigMap default/web-*", 1, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CLAIM, "Pod"})
+    void anObjectOfAControllerThatTheOperatorChangesInOnlyOneRunIsNotMissing(String kind) {
+        var created = write("controller", kind, "a", null, "plain");
+
+        assertThat(
+                        describe(
+                                run(created, write("operator", kind, "a", "plain", "labeled")),
+                                run(created)))
+                .containsExactly(
+                        kind + " default/a: data.text: expected \"labeled\", found \"plain\"");
+    }
+
+    @Test
+    void anObjectOfTheSetupIsComparedWithItsFirstVersion() {
+        assertThat(describe(run(write("operator", "Node", "a", "free", "cordoned")), run()))
+                .containsExactly(
+                        "Node default/a: data.text: expected \"cordoned\", found \"free\"");
+        assertThat(describe(run(), run(write("operator", "Secret", "a", "key", null))))
+                .containsExactly("Secret default/a: expected 1, found 0");
+        assertThat(describe(run(write("operator", "Secret", "a", "key", null)), run()))
+                .containsExactly("Secret default/a: expected 0, found 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({CLAIM + ", 1", "Pod, 0"})
+    void ofWhatOnlyControllersWriteClaimsAreCompared(String kind, int differences) {
+        assertThat(describe(run(), run(write("controller", kind, "a", null, "data"))))
+                .hasSize(differences);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        CLAIM + ", true",
+        "Secret, true",
+        "StatefulSet, true",
+        "ConfigMap, false",
+        "Pod, false"
+    })
+    void anObjectWithStateMustNotBeDeletedAndCreatedAgain(String kind, boolean harmful) {
+        var created = write("operator", kind, "a", null, "data");
+        var replaced = run(created, write("operator", kind, "a", "data", null), created);
+
+        assertThat(variation.differences(run(created), replaced))
+                .isEqualTo(
+                        harmful
+                                ? List.of(new Difference.Replaced(kind + " default/a", 1, 2))
+                                : List.of());
+        assertThat(variation.differences(replaced, run(created))).isEmpty();
     }
 }

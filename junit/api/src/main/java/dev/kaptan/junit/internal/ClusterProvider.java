@@ -18,7 +18,7 @@ public interface ClusterProvider {
      *
      * @param tests starts the cluster of a run
      */
-    ExplorationBackend explore(ExploredTest.Factory tests, RunSettings settings);
+    ExplorationBackend explore(ExploredTest.Factory tests, ExplorationSettings settings);
 
     /** Returns a backend for a cluster in another process, given its administrator's kubeconfig. */
     ClusterBackend connect(String kubeconfig);

@@ -4,42 +4,53 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** The engine of one exploration. Closing it has no effect. */
+/** The engine of one exploration. Closing it has no effect. Thread-safe. */
 public interface ExplorationBackend extends Registration {
 
-    /** The outcome of a run. */
+    /** How a check has ended. */
     enum Result {
         PASSED,
-        /** The write of the fault did not occur. */
-        NOT_INJECTED,
-        /** The first run without a fault has failed. */
-        TEST_FAILS,
-        /** A later run without a fault has ended differently. */
-        NOT_DETERMINISTIC,
-        FAULT_FAILS,
-        /** Like {@link #FAULT_FAILS}, but a second run with the fault has passed. */
-        FAULT_FAILS_SOMETIMES
+        /** It does not apply, the time is up, or its problem is accepted or may be by design. */
+        ABORTED,
+        FAILED
     }
 
     /**
-     * @param problem the failure's message or the differences; empty if there is no problem
+     * @param message empty if it has passed
+     * @param replay the ID that repeats the check; empty if there is none
      * @param cause what the test or the operator threw
      */
-    record Outcome(Result result, String problem, @Nullable Throwable cause, String diagnostics) {}
-
-    /** Runs the test without a fault until its outcome is known. */
-    Outcome withoutFaults();
-
-    /** Returns the faults that apply to the operator's writes, in order. */
-    List<InjectionPoint> injectionPoints();
-
-    /** Returns an even sample of at most {@code budget} of the {@link #injectionPoints()}. */
-    List<InjectionPoint> injectionPoints(int budget);
+    record Outcome(
+            Result result,
+            String message,
+            String replay,
+            @Nullable Throwable cause,
+            String diagnostics) {}
 
     /**
-     * Runs the test with one fault.
+     * Checks that may run in any order, and concurrently.
      *
-     * @throws IllegalArgumentException if the ID is not that of a fault
+     * @param leftOut says which further ones do not run; empty if all do
      */
-    Outcome inject(String id);
+    record Checks(List<String> ids, String leftOut) {}
+
+    /**
+     * Runs the samples or the test without a fault. It is aborted if the checks can run, but none
+     * will pass.
+     */
+    Outcome firstRun();
+
+    /** Returns the IDs of all properties, in the order in which they are checked. */
+    List<String> properties();
+
+    /**
+     * Returns the selected checks of a property. It waits for those that have begun, if the
+     * property is judged by them.
+     *
+     * @throws IllegalArgumentException if the check to replay does not exist
+     */
+    Checks checks(String property);
+
+    /** Runs a check that {@link #checks} has returned. */
+    Outcome run(String id);
 }

@@ -1,7 +1,5 @@
 package dev.kaptan.junit.internal;
 
-import org.jspecify.annotations.Nullable;
-
 /** The operator and the test of one run of an exploration. Closing it closes the run's cluster. */
 public interface ExploredTest extends Registration {
 
@@ -20,9 +18,9 @@ public interface ExploredTest extends Registration {
     /**
      * Describes the cluster after a failure.
      *
-     * @param fault the ID of the fault that was injected, if any
+     * @param run distinguishes the run in the name of a file
      */
-    String diagnostics(@Nullable String fault);
+    String diagnostics(String run);
 
     /** Starts the cluster of a run, and sets it up. */
     @FunctionalInterface

@@ -11,18 +11,24 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+/**
+ * Tests what JUnit adds to the engine. What the engine concludes is tested with seeded histories.
+ */
 class ExplorationTest {
-
-    private static final Duration SHORT = Duration.ofSeconds(1);
+    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final String FAULTS = "survives-faults:test:";
 
     private static Map<String, String> explore(Exploration exploration) {
         return Explorations.results(exploration.tests(Explorations::greet));
@@ -43,19 +49,19 @@ class ExplorationTest {
 
     @Test
     void theReplayOfAWriteThatDoesNotOccurFails() {
-        var id = "restart-after:patch:greetings/status:typo:1";
-        assertThat(Explorations.results(new Example().survivesFaults(id)).get(id))
-                .startsWith("java.lang.AssertionError: the write did not occur")
-                .contains("lost-response:create:configmaps:ada:1");
+        assertThat(
+                        Explorations.results(
+                                        new Example().survivesFaults(FAULTS + "restart-after:typo"))
+                                .get("survives-faults"))
+                .contains("there is no check", FAULTS + "lost-response:create:configmaps:ada:1");
     }
 
     @Test
     void aFailureNamesTheFaultTheDifferenceAndTheLineThatReplaysIt() {
-        var id = "restart-after:patch:greetings/status:ada:1";
+        var id = FAULTS + "restart-after:patch:greetings/status:ada:1";
         var results = Explorations.results(new Example().survivesFaults(id));
-        assertThat(results)
-                .containsOnlyKeys("without faults", "restart after patch greetings/status ada");
-        assertThat(results.get("restart after patch greetings/status ada"))
+        assertThat(results).containsOnlyKeys("without faults", id, "deterministic:all-runs");
+        assertThat(results.get(id))
                 .containsSubsequence(
                         "ConfigMap default/ada: expected 1, found 0",
                         "To replay: mvn test -Dtest='ExplorationTest$Example#survivesFaults'"
@@ -67,52 +73,66 @@ class ExplorationTest {
                         "operator: has started");
     }
 
-    /** A cold JVM or a busy host can pause an operator for longer than a run waits. */
-    @Test
-    void aWriteThatTheFirstRunMissedGetsItsFaults() {
-        var runs = new AtomicInteger();
-        var exploration =
-                Explorations.of(
-                                (operator, greeting) -> {
-                                    operator.setStatus(greeting, "done");
-                                    if (runs.get() == 1) {
-                                        Thread.sleep(Duration.ofMinutes(1));
-                                    }
-                                    operator.ensure("ada");
-                                })
-                        .beforeEachRun(cluster -> runs.incrementAndGet())
-                        .timeout(SHORT)
-                        .budget(2);
-
-        assertThat(explore(exploration))
-                .containsEntry("restart before create configmaps ada", Explorations.PASSED);
-    }
-
     @Test
     void theBudgetBoundsTheRuns() {
         var results = explore(SeededBug.STATUS_BEFORE_THE_WORK.exploration(true).budget(2));
         assertThat(results.keySet())
                 .containsExactly(
                         "without faults",
-                        "restart before create configmaps ada",
-                        "restart before patch greetings/status ada",
-                        "6 more faults exceed the budget of 2 runs");
-        assertThat(results.values()).filteredOn(Explorations.PASSED::equals).hasSize(3);
+                        FAULTS + "restart-after:create:configmaps:ada:1",
+                        FAULTS + "lost-response:create:configmaps:ada:1",
+                        "6 more checks of survives-faults exceed the budget",
+                        "deterministic:all-runs");
+        assertThat(results.values()).filteredOn(Explorations.PASSED::equals).hasSize(4);
     }
 
+    /** Its ConfigMap has no owner. Its role lacks a verb that only a later check needs. */
     @Test
-    void anOperatorThatNeverSettlesIsShownWithItsWrites() {
-        var counter = new AtomicInteger();
+    void samplesGetThePropertiesOfTheCommand(@TempDir Path work) throws IOException {
+        var sample =
+                Files.writeString(
+                        work.resolve("ada.yaml"),
+                        "{apiVersion: example.com/v1, kind: Greeting, metadata: {name: ada}, spec:"
+                                + " {name: ada}}");
+        var role =
+                Files.writeString(
+                        work.resolve("role.yaml"),
+                        """
+                        apiVersion: rbac.authorization.k8s.io/v1
+                        kind: ClusterRole
+                        metadata: {name: greeter}
+                        rules: [{apiGroups: ["*"], resources: ["*"], verbs: [get, list, watch, create]}]
+                        """);
+        var baseline =
+                Files.writeString(
+                        work.resolve("baseline"), "cleans-up: ConfigMap default/ada: unexpected");
         var exploration =
-                Explorations.of((operator, greeting) ->
-                        operator.setStatus(greeting, "attempt " + counter.incrementAndGet()));
-        assertThat(explore(exploration.quietPeriod(Duration.ofMillis(400)).timeout(SHORT)))
-                .hasSize(1)
-                .extractingByKey("without faults")
-                .asString()
-                .contains("The operator does not settle within 1000 ms")
-                .containsPattern(
-                        "\\d+ times operator: patch status Greeting default/ada \\[status.text]");
+                Explorations.of(
+                                new SmallOperator.Reconciler() {
+                                    @Override
+                                    public void reconcile(
+                                            SmallOperator operator, Greeting greeting) {
+                                        operator.ensure("ada");
+                                    }
+
+                                    @Override
+                                    public void deleted(SmallOperator operator, Greeting greeting) {
+                                        operator.delete("other");
+                                    }
+                                })
+                        .samples(sample.toString())
+                        .rbac(role.toString())
+                        .baseline(baseline)
+                        .only("cleans-up", "permissions")
+                        .timeout(SHORT);
+
+        var results = Explorations.results(exploration.checks());
+
+        assertThat(results.get("without faults")).isEqualTo(Explorations.PASSED);
+        assertThat(results.get("cleans-up:resource"))
+                .contains("the baseline accepts: Objects remain");
+        assertThat(results.get("permissions:delete:configmaps"))
+                .contains("AssertionError: The operator's roles do not allow delete configmaps");
     }
 
     private static Exploration writingOnce(Supplier<String> status) {
@@ -121,47 +141,6 @@ class ExplorationTest {
                 operator.setStatus(greeting, status.get());
             }
         });
-    }
-
-    @Test
-    void aValueThatIsNewInEveryRunIsNotCompared() {
-        var counter = new AtomicInteger();
-        var exploration =
-                writingOnce(() -> "run " + counter.incrementAndGet()).timeout(SHORT).budget(1);
-
-        assertThat(explore(exploration))
-                .containsEntry("without faults", Explorations.PASSED)
-                .containsEntry("restart before patch greetings/status ada", Explorations.PASSED);
-    }
-
-    /** Returns an operator whose outcome is wrong in the runs from the given one on, in turn. */
-    private static Exploration failingFrom(int run) {
-        var runs = new AtomicInteger();
-        return writingOnce(() -> runs.get() >= run && (runs.get() - run) % 2 == 0 ? "lost" : "done")
-                .beforeEachRun(cluster -> runs.incrementAndGet())
-                .timeout(SHORT)
-                .budget(1);
-    }
-
-    @Test
-    void anOutcomeThatVariesIsReportedUnlessTheFieldIsIgnored() {
-        assertThat(explore(failingFrom(2)))
-                .hasSize(1)
-                .extractingByKey("without faults")
-                .asString()
-                .contains("The outcome is not deterministic", "status.text: expected");
-        assertThat(explore(failingFrom(2).ignoring("Greeting", "status")))
-                .containsEntry("without faults", Explorations.PASSED);
-    }
-
-    @Test
-    void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
-        assertThat(explore(failingFrom(3)))
-                .containsEntry("without faults", Explorations.PASSED)
-                .extractingByKey("restart before patch greetings/status ada")
-                .asString()
-                .contains("The outcome is not deterministic")
-                .doesNotContain("Fault: ");
     }
 
     @Test
@@ -188,7 +167,8 @@ class ExplorationTest {
                         });
         assertThat(explore(exploration))
                 .containsEntry("without faults", Explorations.PASSED)
-                .containsEntry("restart before patch greetings/status ada", Explorations.PASSED);
+                .containsEntry(
+                        FAULTS + "restart-after:patch:greetings/status:ada:1", Explorations.PASSED);
     }
 
     @Test
@@ -208,7 +188,7 @@ class ExplorationTest {
                     return client;
                 });
         assertThat(Explorations.results(exploration.tests(cluster -> {})))
-                .hasSize(4)
+                .hasSize(5)
                 .allSatisfy(
                         (run, result) -> assertThat(result).as(run).isEqualTo(Explorations.PASSED));
     }
@@ -221,6 +201,6 @@ class ExplorationTest {
                 .hasSize(1)
                 .extractingByKey("without faults")
                 .asString()
-                .contains("The operator wrote nothing");
+                .contains("The operator changed nothing");
     }
 }

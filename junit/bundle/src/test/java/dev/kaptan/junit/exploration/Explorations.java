@@ -12,6 +12,7 @@ import org.junit.jupiter.api.DynamicTest;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,8 @@ final class Explorations {
     static Exploration of(SmallOperator.Reconciler reconciler) {
         return Exploration.of(connection ->
                         new SmallOperator(connection.client(KubernetesClient.class), reconciler))
-                .manifests("greetings.yaml");
+                .manifests("greetings.yaml")
+                .requeueDelay(Duration.ZERO);
     }
 
     /** Creates a Greeting and waits for its status. */
@@ -44,7 +46,8 @@ final class Explorations {
     /** Executes the runs, and returns {@link #PASSED} or the stack trace by the name of the run. */
     static Map<String, String> results(Stream<DynamicTest> runs) {
         var results = new LinkedHashMap<String, String>();
-        runs.forEach(run -> {
+        for (var each = runs.iterator(); each.hasNext(); ) { // as JUnit does
+            var run = each.next();
             try {
                 run.getExecutable().execute();
                 results.put(run.getDisplayName(), PASSED);
@@ -53,7 +56,7 @@ final class Explorations {
                 failure.printStackTrace(new PrintWriter(trace));
                 results.put(run.getDisplayName(), trace.toString());
             }
-        });
+        }
         return results;
     }
 }

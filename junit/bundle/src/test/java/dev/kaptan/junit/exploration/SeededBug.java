@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 enum SeededBug {
     /** Cannot tell that its first attempt to create an object with a generated name succeeded. */
     GENERATED_NAME_LEAK(
-            "lost response to create configmaps ada-",
+            "lost-response:create:configmaps:ada-:1",
             "ConfigMap default/ada-*: expected 1, found 2") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
@@ -40,8 +40,7 @@ enum SeededBug {
     },
 
     FINALIZER_REMOVED_BEFORE_CLEANUP(
-            "restart after update greetings ada (write 2)",
-            "ConfigMap default/ada: expected 0, found 1") {
+            "restart-after:update:greetings:ada:2", "ConfigMap default/ada: expected 0, found 1") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
             if (greeting.isMarkedForDeletion()) {
@@ -61,7 +60,7 @@ enum SeededBug {
     },
 
     STATUS_BEFORE_THE_WORK(
-            "restart after patch greetings/status ada",
+            "restart-after:patch:greetings/status:ada:1",
             "ConfigMap default/ada: expected 1, found 0") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
@@ -78,7 +77,7 @@ enum SeededBug {
 
     /** Concludes from its cache that someone has deleted its ConfigMap. */
     DECISION_FROM_A_STALE_CACHE(
-            "stale cache after create configmaps ada",
+            "stale-cache:create:configmaps:ada:1",
             "status.text: expected \"done\", found \"lost\"") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed)
@@ -100,7 +99,8 @@ enum SeededBug {
 
     /** Relies on seeing the deletion, instead of on an owner reference. */
     CLEANUP_ON_THE_DELETE_EVENT(
-            "restart before delete configmaps ada", "ConfigMap default/ada: expected 0, found 1") {
+            "restart-before:delete:configmaps:ada:1",
+            "ConfigMap default/ada: expected 0, found 1") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
             if (!operator.exists("ada")) {
@@ -121,7 +121,7 @@ enum SeededBug {
     },
 
     IGNORED_CONFLICT(
-            "conflict at update greetings ada",
+            "conflict:update:greetings:ada:1",
             "metadata.labels.greeted: expected \"yes\", found nothing") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
@@ -142,7 +142,7 @@ enum SeededBug {
 
     /** Mistakes its own ConfigMap for someone else's. */
     ALREADY_EXISTS_IS_FATAL(
-            "lost response to create configmaps ada",
+            "lost-response:create:configmaps:ada:1",
             "status.text: expected \"done\", found \"name in use\"") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
@@ -161,7 +161,7 @@ enum SeededBug {
 
     /** Takes the first of two objects as proof that both exist. */
     TWO_WRITES_BEHIND_ONE_CHECK(
-            "restart before create configmaps second",
+            "restart-before:create:configmaps:second:1",
             "ConfigMap default/second: expected 1, found 0") {
         @Override
         void reconcile(SmallOperator operator, Greeting greeting, boolean fixed) {
@@ -181,7 +181,7 @@ enum SeededBug {
     final String difference;
 
     SeededBug(String run, String difference) {
-        this.run = run;
+        this.run = "survives-faults:test:" + run;
         this.difference = difference;
     }
 

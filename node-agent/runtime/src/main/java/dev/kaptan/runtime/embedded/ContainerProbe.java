@@ -25,8 +25,8 @@ record ContainerProbe(EngineDirectoryLayout files) {
             """;
 
     /**
-     * The container never runs its program. It would keep a pipe open, so its output is a file. With
-     * {@code --force}, runc sleeps for 100 ms.
+     * The container never runs its program. It would keep a pipe open, so its output is a file.
+     * With {@code --force}, runc sleeps for 100 ms.
      */
     private static final String SCRIPT =
             """

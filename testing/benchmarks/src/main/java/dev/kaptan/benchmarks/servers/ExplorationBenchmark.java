@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
@@ -9,6 +8,7 @@ import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
 import dev.kaptan.exploration.OperatorExploration;
+import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 
@@ -59,11 +59,13 @@ public final class ExplorationBenchmark implements Benchmark {
             keys.run("down");
             var samples = Files.writeString(work.resolve("samples.yaml"), SAMPLES);
             var manifests =
-                    OperatorManifests.read(
+                    OperatorManifests.of(
                             new OperatorManifests.Sources(
-                                    List.of(PROJECT.resolve("config/crd")),
+                                    ManifestFiles.read(List.of(PROJECT.resolve("config/crd"))),
                                     List.of(),
-                                    List.of(samples),
+                                    ManifestFiles.read(List.of(samples)),
+                                    List.of(),
+                                    List.of(),
                                     List.of(),
                                     List.of(),
                                     null));
@@ -125,7 +127,7 @@ public final class ExplorationBenchmark implements Benchmark {
         long start = System.nanoTime();
         try (var cluster =
                 new OperatorExploration.ClusterOptions(KubernetesRelease.DEFAULT, 1, List.of())
-                        .start(PORT, PodScript.NONE)) {
+                        .start(PORT)) {
             cluster.enableComponents();
             new OperatorInstaller(manifests, "", "").install(cluster);
             return (System.nanoTime() - start) / 1e9;

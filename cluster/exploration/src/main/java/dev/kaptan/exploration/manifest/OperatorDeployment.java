@@ -1,0 +1,176 @@
+package dev.kaptan.exploration.manifest;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The Deployment in which a cluster would run the operator. */
+public record OperatorDeployment(Manifest manifest) {
+    /** Stands for the hash in the names of a ReplicaSet and its Pods. */
+    private static final String HASH = "explore";
+
+    /** What would keep the Pod from running on a simulated node. */
+    private static final List<String> DROPPED =
+            List.of(
+                    "volumes",
+                    "initContainers",
+                    "nodeSelector",
+                    "affinity",
+                    "priorityClassName",
+                    "runtimeClassName",
+                    "topologySpreadConstraints",
+                    "serviceAccount");
+
+    /**
+     * A container whose command starts with one of these has no arguments of the operator alone.
+     */
+    private static final Pattern INTERPRETER =
+            Pattern.compile("(.*/)?((ba|a|da)?sh|java|python[\\d.]*|node)");
+
+    /**
+     * Returns the only Deployment, or else the first that is named like an operator.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    static OperatorDeployment among(List<Manifest> manifests) {
+        var found =
+                manifests.stream()
+                        .filter(each ->
+                                each.kind().equals("Deployment")
+                                        && !Json.objectsAt(
+                                                        each.object(),
+                                                        "spec",
+                                                        "template",
+                                                        "spec",
+                                                        "containers")
+                                                .isEmpty())
+                        .toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("--deployment has no Deployment with a container");
+        }
+        return new OperatorDeployment(
+                found.stream()
+                        .filter(each -> isOperator(each.name()))
+                        .findFirst()
+                        .orElse(found.getFirst()));
+    }
+
+    private static boolean isOperator(String name) {
+        return name.matches(".*(manager|operator|controller)");
+    }
+
+    private JsonNode podSpec() {
+        return Json.at(manifest.object(), "spec", "template", "spec");
+    }
+
+    private ObjectNode container() {
+        var all = Json.objectsAt(podSpec(), "containers");
+        return all.stream()
+                .filter(each -> isOperator(Json.text(each, "name")))
+                .findFirst()
+                .or(() ->
+                        all.stream()
+                                .filter(each -> !Json.text(each, "name").contains("proxy"))
+                                .findFirst())
+                .orElse(all.getFirst());
+    }
+
+    String account() {
+        var name = Json.text(podSpec(), "serviceAccountName");
+        return name.isEmpty() ? "operator" : name;
+    }
+
+    boolean watchesOwnNamespace() {
+        return Json.objectsAt(container(), "env").stream()
+                .anyMatch(each ->
+                        Json.text(each, "name").contains("WATCH")
+                                && Json.text(each, "valueFrom", "fieldRef", "fieldPath")
+                                        .equals("metadata.namespace"));
+    }
+
+    public String podName() {
+        return manifest.name() + "-" + HASH + "-0";
+    }
+
+    /**
+     * Returns the container's arguments without its program, with their {@code $(VARIABLE)}
+     * references.
+     */
+    public List<String> arguments() {
+        var command = Json.strings(container().path("command"));
+        return !command.isEmpty() && INTERPRETER.matcher(command.getFirst()).matches()
+                ? List.of()
+                : Stream.concat(
+                                command.stream().skip(1),
+                                Json.strings(container().path("args")).stream())
+                        .toList();
+    }
+
+    /**
+     * A volume in the container.
+     *
+     * @param subPath empty for the whole volume
+     * @param volume the item of the Pod's {@code volumes}
+     */
+    public record Mount(String path, String subPath, JsonNode volume) {}
+
+    public List<Mount> mounts() {
+        return Json.objectsAt(container(), "volumeMounts").stream()
+                .flatMap(mount ->
+                        Json.objectsAt(podSpec(), "volumes").stream()
+                                .filter(volume ->
+                                        Json.text(volume, "name").equals(Json.text(mount, "name")))
+                                .map(volume ->
+                                        new Mount(
+                                                Json.text(mount, "mountPath")
+                                                        .replaceFirst("/+$", ""),
+                                                Json.text(mount, "subPath"),
+                                                volume)))
+                .toList();
+    }
+
+    /**
+     * Returns a Pod, its ReplicaSet and the Deployment. Each adopts the one before it, so that the
+     * Pod has the same name in every run.
+     */
+    List<Manifest> objects(String namespace, String account) {
+        var deployment =
+                OperatorManifests.inNamespace(manifest, namespace)
+                        .with(object -> {
+                            Json.ensureObject(object, "spec").put("replicas", 1);
+                            var spec = Json.ensureObject(object, "spec", "template", "spec");
+                            spec.remove(DROPPED);
+                            spec.put("serviceAccountName", account)
+                                    .putArray("containers")
+                                    .add(container().deepCopy().without("volumeMounts"));
+                        });
+        var replicaSet =
+                deployment.with(object -> {
+                    object.put("kind", "ReplicaSet");
+                    var spec =
+                            Json.ensureObject(object, "spec")
+                                    .retain("replicas", "selector", "template");
+                    Json.ensureObject(spec, "selector", "matchLabels")
+                            .put("pod-template-hash", HASH);
+                    var labels =
+                            Json.ensureObject(spec, "template", "metadata", "labels")
+                                    .put("pod-template-hash", HASH);
+                    object.putObject("metadata")
+                            .put("name", manifest.name() + "-" + HASH)
+                            .put("namespace", namespace)
+                            .set("labels", labels.deepCopy());
+                });
+        var pod =
+                Json.ensureObject(replicaSet.object(), "spec", "template")
+                        .deepCopy()
+                        .put("apiVersion", "v1")
+                        .put("kind", "Pod");
+        Json.ensureObject(pod, "metadata").put("name", podName()).put("namespace", namespace);
+        return List.of(new Manifest(manifest.source(), pod), replicaSet, deployment);
+    }
+}

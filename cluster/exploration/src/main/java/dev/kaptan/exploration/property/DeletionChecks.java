@@ -1,0 +1,54 @@
+package dev.kaptan.exploration.property;
+
+import dev.kaptan.exploration.judge.Goal;
+import dev.kaptan.exploration.judge.RunFailure;
+import dev.kaptan.exploration.judge.Step;
+import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.exploration.manifest.OperatorInstaller;
+import dev.kaptan.observation.state.Difference;
+
+import java.util.List;
+
+/** Deleting the samples, or their namespace, ends and leaves nothing behind. */
+final class DeletionChecks {
+    private DeletionChecks() {}
+
+    static List<Check> checks() {
+        return List.of(
+                new Check(
+                        Property.CLEANS_UP,
+                        "resource",
+                        scenarios ->
+                                scenarios.outcome(
+                                        "Objects remain after the samples are deleted",
+                                        scenarios.delete(),
+                                        scenarios::leftovers)),
+                new Check(Property.CLEANS_UP, "namespace", DeletionChecks::namespaces));
+    }
+
+    private static Outcome namespaces(Scenarios scenarios) {
+        var names =
+                scenarios.subject.manifests.samples().stream()
+                        .map(Manifest::namespace)
+                        .distinct()
+                        .toList();
+        if (names.stream().anyMatch(each -> each.isEmpty() || OperatorInstaller.isBuiltIn(each))) {
+            return new Outcome.Skipped("not all samples are in a namespace that can be deleted");
+        }
+        var left = scenarios.leftovers(scenarios.judge.reference(scenarios.delete()).state());
+        if (left.stream().anyMatch(each -> scenarios.subject.isSample(each.object()))) {
+            return new Outcome.Skipped("the samples cannot be deleted on their own either");
+        }
+        var known = left.stream().map(Difference::location).toList();
+        Goal gone = scenarios::leftovers;
+        var problem =
+                scenarios.judge.check(
+                        scenarios.main.then("delete-namespace", new Step.DeleteNamespaces(names)),
+                        gone.only(each -> !known.contains(each.location())));
+        var failure = problem == null ? null : problem.run().failure();
+        return failure != null && failure.reason() == RunFailure.Reason.EXITS
+                ? new Outcome.Skipped("the operator needs this namespace itself")
+                : scenarios.outcome(
+                        "Objects remain after the namespace of the samples is deleted", problem);
+    }
+}

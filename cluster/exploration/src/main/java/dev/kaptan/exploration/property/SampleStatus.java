@@ -1,0 +1,205 @@
+package dev.kaptan.exploration.property;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.exploration.judge.RunResult;
+import dev.kaptan.observation.state.FinalState;
+import dev.kaptan.observation.state.ObjectState;
+import dev.kaptan.observation.timeline.Timeline;
+import dev.kaptan.observation.timeline.TimelineEntry;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads from the samples' status and the operator's output whether it has got through its work. */
+final class SampleStatus {
+    private static final Pattern CONDITION =
+            Pattern.compile("status\\.conditions\\[(.+)]\\.status");
+    private static final Pattern GOOD_IF_TRUE =
+            Pattern.compile(
+                    "(?i)(?!.*(not|un|update|upgrade|version)(ready|available|healthy)).*(ready|available|reconciled|reconcilesuccess|synced|healthy)");
+    private static final Pattern BAD_IF_TRUE =
+            Pattern.compile("(?i)(?!no).*(degraded|failed|failure|error|stalled)");
+    private static final Pattern PHASE =
+            Pattern.compile("status\\.\\w*([pP]hase|[sS]tate|[sS]tatus)");
+    private static final Pattern UNFINISHED =
+            Pattern.compile(
+                    "(?i)\"(fail(ed|ure)|error|pending|initializing|creating|provisioning|starting|not.?ready|unhealthy|degraded)\"");
+
+    /** An address of a simulated Pod or Service, or a name of the cluster's DNS. */
+    private static final String ADDRESS =
+            "\\b10\\.(96|24[4-7])\\.\\d+\\.\\d+|\\.svc\\b|\\.pod\\.cluster\\.local";
+
+    private static final Pattern NO_CONNECTION =
+            Pattern.compile(
+                    "(?i)\\bdial\\b|refused|unreachable|no route|no such host|unknown ?host|timed"
+                            + " out|i/o timeout|timeout exceeded|deadline exceeded|(cannot|could"
+                            + " not|failed to|unable to) (connect|resolve)");
+    private static final Pattern STREAM = Pattern.compile("(exec|attach|portforward|proxy) of .*");
+    private static final Pattern REFUSAL =
+            Pattern.compile(
+                    "(?i)(not|n't) (supported|allowed|permitted|possible)|unsupported|can"
+                        + " ?not|can't|must not|immutable|forbidden|refus|reject|prohibit|invalid");
+    private static final int MAX_LINE_LENGTH = 200;
+
+    private SampleStatus() {}
+
+    private static Stream<ObjectState> samples(Subject subject, FinalState state) {
+        return state.objects().stream().filter(each -> subject.isSample(each.name()));
+    }
+
+    /**
+     * Returns a line for each sample, with the conditions and the other short values of its status.
+     */
+    static List<String> describe(Subject subject, FinalState state) {
+        return samples(subject, state)
+                .map(sample -> {
+                    var status = sample.object().path("status");
+                    var values =
+                            status.properties().stream()
+                                    .filter(each ->
+                                            each.getValue().isValueNode()
+                                                    && !each.getKey().equals("observedGeneration"))
+                                    .map(each -> each.getKey() + "=" + each.getValue().asString());
+                    var conditions =
+                            Json.objectsAt(status, "conditions").stream()
+                                    .map(each ->
+                                            Json.text(each, "type")
+                                                    + "="
+                                                    + Json.text(each, "status"));
+                    var text = Stream.concat(conditions, values).collect(Collectors.joining(", "));
+                    return shortened(
+                            sample.name()
+                                    + ": "
+                                    + (status.isEmpty()
+                                            ? "no status"
+                                            : text.isEmpty() ? status.toString() : text));
+                })
+                .toList();
+    }
+
+    /** Returns the signs that the operator is stuck in a run without a fault. */
+    static List<String> problems(Subject subject, RunResult run) {
+        var streams =
+                run.trace().lastStep().stream()
+                        .filter(each ->
+                                each.client().equals(Timeline.NODES)
+                                        && STREAM.matcher(each.action()).matches())
+                        .map(TimelineEntry::action);
+        var unreachable =
+                Stream.concat(streams, failedConnections(subject, run))
+                        .limit(1)
+                        .map(each ->
+                                shortened("The operator cannot reach its simulated Pods: " + each));
+        return Stream.concat(
+                        unreachable,
+                        samples(subject, run.state()).flatMap(SampleStatus::unfinished))
+                .toList();
+    }
+
+    private static Stream<String> failedConnections(Subject subject, RunResult run) {
+        var services =
+                run.state().objects().stream()
+                        .filter(each -> each.kind().equals("Service"))
+                        .map(each -> Json.text(each.object(), "metadata", "name"))
+                        .map(name -> "|(?<=lookup |//|\\.)" + Pattern.quote(name) + "[.: ]")
+                        .collect(Collectors.joining());
+        var address = Pattern.compile(ADDRESS + services);
+        var messages =
+                samples(subject, run.state())
+                        .flatMap(each ->
+                                each
+                                        .object()
+                                        .path("status")
+                                        .findValuesAsString("message")
+                                        .stream());
+        return Stream.concat(messages, run.trace().diagnostics().lines())
+                .filter(line -> NO_CONNECTION.matcher(line).find())
+                .flatMap(line ->
+                        address.matcher(line)
+                                .results()
+                                .limit(1)
+                                .map(found -> around(line, found.start())));
+    }
+
+    private static String around(String line, int index) {
+        int from = Math.max(0, index - MAX_LINE_LENGTH / 4);
+        return (from == 0 ? "" : "...") + line.substring(from);
+    }
+
+    private static Stream<String> unfinished(ObjectState sample) {
+        return new TreeMap<>(sample.fields())
+                .entrySet().stream()
+                        .filter(each ->
+                                !sample.ignores(each.getKey())
+                                        && isUnfinished(each.getKey(), each.getValue()))
+                        .map(each -> {
+                            var message =
+                                    sample.fields()
+                                            .get(
+                                                    each.getKey()
+                                                            .replaceFirst(
+                                                                    "]\\.status$", "].message"));
+                            return shortened(
+                                    "%s: %s stays %s%s"
+                                            .formatted(
+                                                    sample.name(),
+                                                    each.getKey(),
+                                                    each.getValue(),
+                                                    message == null
+                                                                    || message.equals(
+                                                                            each.getValue())
+                                                                    || message.equals("\"\"")
+                                                            ? ""
+                                                            : ": " + message));
+                        });
+    }
+
+    private static boolean isUnfinished(String path, String value) {
+        var condition = CONDITION.matcher(path);
+        if (!condition.matches()) {
+            return PHASE.matcher(path).matches() && UNFINISHED.matcher(value).matches();
+        }
+        return (value.equals("\"True\"") ? BAD_IF_TRUE : GOOD_IF_TRUE)
+                .matcher(condition.group(1))
+                .matches();
+    }
+
+    /**
+     * Returns the text by which a status says that the operator declines what the user has asked
+     * for. It does not count if the operator has tried, and the API server has rejected its write.
+     *
+     * @param expected a state in which the operator has done it
+     */
+    static Optional<String> refusal(Subject subject, RunResult run, FinalState expected) {
+        if (run.trace().lastStep().stream()
+                .anyMatch(each ->
+                        each instanceof TimelineEntry.Rejected rejected
+                                && each.client().equals(Caller.OPERATOR)
+                                && rejected.code() == 422)) {
+            return Optional.empty();
+        }
+        var usual = statusValues(subject, expected).toList();
+        return statusValues(subject, run.state())
+                .filter(each -> !usual.contains(each) && REFUSAL.matcher(each).find())
+                .max(Comparator.comparingInt(String::length))
+                .map(SampleStatus::shortened);
+    }
+
+    private static Stream<String> statusValues(Subject subject, FinalState state) {
+        return samples(subject, state)
+                .flatMap(each -> each.fields().entrySet().stream())
+                .filter(each -> each.getKey().startsWith("status."))
+                .map(Map.Entry::getValue);
+    }
+
+    private static String shortened(String line) {
+        return line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + "...";
+    }
+}
