@@ -75,6 +75,7 @@ final class DownCommand implements Callable<Integer> {
      */
     static void stopPods(ClusterHandle cluster) throws IOException, InterruptedException {
         if (!cluster.exists() || cluster.isSimulated()) {
+            new RootlessHost(cluster.layout()).release(); // a failed first start leaves its uplink
             return;
         }
         try (var _ = DataDirectory.open(cluster.directory())) {

@@ -8,6 +8,8 @@ public final class ErrorMessageFormatter {
     private ErrorMessageFormatter() {}
 
     public static String of(Exception failure) {
-        return "kaptan: " + FileErrors.message(failure);
+        return "kaptan: "
+                + FileErrors.message(failure)
+                + (FileErrors.isDiskFull(failure) ? ": free space, and try again" : "");
     }
 }

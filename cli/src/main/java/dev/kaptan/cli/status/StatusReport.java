@@ -125,10 +125,15 @@ public record StatusReport(
         }
     }
 
-    /** Returns the CAs that expire soon, and why a cluster without root has no uplink. */
+    /**
+     * Returns the CAs that expire soon, low disk space, and why a cluster without root has no
+     * uplink.
+     */
     public static List<String> hostWarnings(Path dataDirectory) throws IOException {
         var warnings =
                 new ArrayList<>(new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now()));
+        Optional.ofNullable(new DiskReserve(dataDirectory).pressureWarning())
+                .ifPresent(warnings::add);
         Optional.of(Rootless.HostFact.UPLINK_FAILURE.read())
                 .filter(each -> !each.isEmpty())
                 .ifPresent(warnings::add);

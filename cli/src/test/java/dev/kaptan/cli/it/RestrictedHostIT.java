@@ -149,8 +149,11 @@ class RestrictedHostIT {
     @Test
     void aClusterWithoutRootSurvivesFaultsAndKeepsItsFiles() {
         try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
+            reportsAFullDisk(host);
             assertThat(host.tryShell("./kaptan up --port 5000").errors())
                     .contains("port 5000 is in use (the API)");
+            host.shell("./kaptan down");
+            TestCluster.await("the end of all processes", host::leftovers, String::isEmpty);
             host.shell(QUICK_START);
             host.shell(WORKLOAD.formatted(1234, RestrictedHost.IMAGE));
             host.await(NODE_PORT, "user 1234");
@@ -201,6 +204,23 @@ class RestrictedHostIT {
                     .isEqualTo("3001233");
             resetLeavesNothing(host);
         }
+    }
+
+    private static void reportsAFullDisk(RestrictedHost host) {
+        host.asRoot()
+                .shell(
+                        "mount -t tmpfs -o size=4k,X-mount.mkdir tmpfs /run/small; echo"
+                                + " >/run/small/filler");
+        var up = "./kaptan up --data-dir /run/small/cluster";
+        assertThat(host.tryShell(up).errors())
+                .hasLineCount(1)
+                .contains("/run/small/cluster", "free space");
+        host.asRoot().shell("mount -o remount,size=1m /run/small");
+        assertThat(host.tryShell(up).errors())
+                .hasLineCount(1)
+                .contains("the disk of /run/small/cluster is full");
+        assertThat(host.shell("./kaptan reset --data-dir /run/small/cluster"))
+                .contains("Removed everything");
     }
 
     private static void isClosedToOthers(RestrictedHost host) {

@@ -84,8 +84,11 @@ public final class DataDirectoryMarker {
 
     /** Returns the error message for a data directory that is not writable. */
     public static String unwritableMessage(Path directory, IOException cause) {
-        return "the data directory %s cannot be written (%s): make it writable, or choose another --data-dir"
-                .formatted(directory, FileErrors.message(cause));
+        return "the data directory %s cannot be written (%s): %s, or choose another --data-dir"
+                .formatted(
+                        directory,
+                        FileErrors.message(cause),
+                        FileErrors.isDiskFull(cause) ? "free space" : "make it writable");
     }
 
     private static void requireUnused(Path directory) throws IOException {

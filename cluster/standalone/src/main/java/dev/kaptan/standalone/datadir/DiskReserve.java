@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 
 /**
  * Disk space that is set aside so that a cluster on a full disk can still start and delete the Pod
@@ -28,6 +29,9 @@ public record DiskReserve(Path dataDirectory) {
     private static final long WRITABLE_BYTES = 12L << 20;
 
     private static final long FULL_BELOW_BYTES = 100L << 20;
+
+    /** With less, a Node has DiskPressure by default (ADR 30). */
+    public static final long PRESSURE_BELOW_BYTES = 1L << 30;
 
     private Path slice(int index) {
         return new DataDirectoryLayout(dataDirectory).reserve().resolve(Integer.toString(index));
@@ -50,6 +54,22 @@ public record DiskReserve(Path dataDirectory) {
                 ? ("the disk of %s is full (%d MiB are free), so writes may be rejected: delete the"
                                 + " Pod that fills it, or free space")
                         .formatted(dataDirectory, free() >> 20)
+                : null;
+    }
+
+    /** Returns a warning if the disk has too little space for Pods, and otherwise null. */
+    public @Nullable String pressureWarning() {
+        return pressureWarning(free());
+    }
+
+    /** The missing slices count as used, because the first start allocates them afterwards. */
+    @Nullable String pressureWarning(long free) {
+        long missing = IntStream.range(0, SLICES).filter(i -> !Files.exists(slice(i))).count();
+        return free - missing * SLICE_BYTES < PRESSURE_BELOW_BYTES
+                        && !ClusterMetadata.read(dataDirectory).isSimulated()
+                ? ("the disk of %s has only %d MiB free, so DiskPressure keeps new Pods from"
+                                + " starting: free 2 GiB, and wait five minutes or restart")
+                        .formatted(dataDirectory, free >> 20)
                 : null;
     }
 

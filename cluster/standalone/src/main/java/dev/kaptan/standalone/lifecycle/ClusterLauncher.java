@@ -108,7 +108,10 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      * release creates it after the first start instead.
      */
     public void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
-        if (!cluster.isJoinedNode() && cluster.exists()) {
+        if (Rootless.isEntered()) {
+            claimDirectory();
+        }
+        if (!cluster.isJoinedNode() && (cluster.exists() || Rootless.isEntered())) {
             new DiskReserve(cluster.directory()).requireSpaceToStart();
         }
         new ClusterPauser(cluster).resumeIfPaused();
@@ -120,9 +123,16 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
         }
     }
 
+    private void claimDirectory() throws IOException {
+        try {
+            DataDirectoryMarker.claim(cluster.directory());
+        } catch (IOException e) {
+            throw new IOException(DataDirectoryMarker.unwritableMessage(cluster.directory(), e), e);
+        }
+    }
+
     /** Without root, the cluster's own network may have no uplink, and has none without pasta. */
     private void fetchPrograms() throws IOException, InterruptedException {
-        DataDirectoryMarker.claim(cluster.directory());
         EmbeddedEngine.install(cluster.layout().engine(), this::step);
         var tools =
                 new NetworkToolsFetcher(NetworkToolsFetcher.directory(cluster.layout().engine()));

@@ -14,6 +14,13 @@ public final class FileErrors {
 
     private FileErrors() {}
 
+    /** Returns whether a write has failed because the disk or the user's quota is full. */
+    public static boolean isDiskFull(Exception failure) {
+        var message = String.valueOf(failure.getMessage());
+        return message.endsWith("No space left on device")
+                || message.endsWith("Disk quota exceeded");
+    }
+
     /** Returns {@code PATH: REASON} for a file exception, and the message of any other. */
     public static String message(Exception failure) {
         return switch (failure) {

@@ -1,0 +1,34 @@
+package dev.kaptan.standalone.datadir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class DiskReserveTest {
+    @TempDir Path directory;
+
+    @Test
+    void warnsIfPodsLackSpaceOnceTheReserveIsAllocated() throws IOException {
+        var reserve = new DiskReserve(directory);
+        assertThat(reserve.pressureWarning(1279L << 20)).contains("only 1279 MiB", "DiskPressure");
+        assertThat(reserve.pressureWarning(1280L << 20)).isNull();
+
+        var slices = Files.createDirectories(new DataDirectoryLayout(directory).reserve());
+        for (int i = 0; i < DiskReserve.SLICES; i++) {
+            Files.createFile(slices.resolve(Integer.toString(i)));
+        }
+        assertThat(reserve.pressureWarning(1023L << 20)).isNotNull();
+        assertThat(reserve.pressureWarning(1024L << 20)).isNull();
+    }
+
+    @Test
+    void simulatedPodsNeedNoSpace() throws IOException {
+        Files.writeString(directory.resolve(ClusterMetadata.NAME), "engine: simulated\n");
+        assertThat(new DiskReserve(directory).pressureWarning(0)).isNull();
+    }
+}
