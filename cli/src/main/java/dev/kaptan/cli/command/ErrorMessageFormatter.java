@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.service.FileErrors;
 
 /** Formats the failure of a command as one line. */
 public final class ErrorMessageFormatter {

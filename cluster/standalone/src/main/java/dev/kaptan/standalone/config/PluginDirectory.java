@@ -2,9 +2,9 @@ package dev.kaptan.standalone.config;
 
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.service.boot.PluginJars;
-import dev.kaptan.standalone.platform.FileErrors;
 
 import java.io.IOException;
 import java.net.MalformedURLException;

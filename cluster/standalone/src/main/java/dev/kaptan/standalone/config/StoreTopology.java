@@ -1,9 +1,9 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.platform.FileErrors;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.control;
 
-import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.service.FileErrors;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

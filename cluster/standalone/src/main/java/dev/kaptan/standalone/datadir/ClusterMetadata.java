@@ -2,7 +2,7 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.service.FileErrors;
 
 import org.jspecify.annotations.Nullable;
 

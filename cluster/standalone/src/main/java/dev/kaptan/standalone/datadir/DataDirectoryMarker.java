@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.service.FileErrors;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.kaptan.standalone.engine;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.Sha256;
-import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.jspecify.annotations.Nullable;

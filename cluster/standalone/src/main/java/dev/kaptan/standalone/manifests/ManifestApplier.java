@@ -5,8 +5,8 @@ import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.ObjectIsolation;
-import dev.kaptan.standalone.platform.FileErrors;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.process;
 
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.linux.Rootless;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.api.ApiServerLivenessCheck;
 import dev.kaptan.standalone.component.StandaloneCluster;
@@ -16,7 +17,6 @@ import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
-import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.snapshot.RestoredStoreAdapter;
 import dev.kaptan.standalone.snapshot.SnapshotImages;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;

@@ -1,11 +1,11 @@
 package dev.kaptan.standalone.process;
 
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.drain.NodeDrainer;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
-import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.platform.FileErrors;
 
 import org.jspecify.annotations.Nullable;
 

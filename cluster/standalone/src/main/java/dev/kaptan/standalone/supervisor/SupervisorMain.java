@@ -2,6 +2,7 @@ package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.control.ControlServer;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterConfig;
@@ -11,7 +12,6 @@ import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.MemorySize;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.platform.Platform;
 
 import java.io.IOException;

@@ -7,9 +7,9 @@ import dev.kaptan.agent.copy.Precopy;
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.linux.NativeFileDescriptor;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
-import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 

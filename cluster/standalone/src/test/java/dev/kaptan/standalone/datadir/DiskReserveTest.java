@@ -6,8 +6,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class DiskReserveTest {
     @TempDir Path directory;
@@ -24,6 +26,17 @@ class DiskReserveTest {
         }
         assertThat(reserve.pressureWarning(1023L << 20)).isNotNull();
         assertThat(reserve.pressureWarning(1024L << 20)).isNull();
+    }
+
+    @Test
+    void aFullDiskOrQuotaIsNotReportedAsAMissingPermission() {
+        for (var reason : List.of("No space left on device", "Disk quota exceeded")) {
+            for (var failure :
+                    List.of(new IOException(reason), new FileSystemException("a", null, reason))) {
+                assertThat(DataDirectoryMarker.unwritableMessage(Path.of("data"), failure))
+                        .contains(reason + "): free space");
+            }
+        }
     }
 
     @Test

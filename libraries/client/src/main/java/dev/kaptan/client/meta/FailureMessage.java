@@ -1,5 +1,7 @@
 package dev.kaptan.client.meta;
 
+import dev.kaptan.service.FileErrors;
+
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -34,7 +36,8 @@ public final class FailureMessage {
 
     /**
      * Returns the server's message for a rejected request, the root cause's message for an I/O
-     * failure in fabric8, and otherwise the exception's own message.
+     * failure in fabric8, and otherwise the exception's own message, with the reason for a file
+     * error.
      */
     public static String of(Throwable failure) {
         var root = failure;
@@ -49,7 +52,7 @@ public final class FailureMessage {
         if (failure instanceof KubernetesClientException && root instanceof IOException) {
             return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
         }
-        return String.valueOf(failure.getMessage());
+        return FileErrors.message(failure);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.junit.jupiter.api.Test;
 
 import java.net.ConnectException;
+import java.nio.file.AccessDeniedException;
 
 class FailureMessageTest {
     private static final String SERVER_MESSAGE = "pods \"a\" is forbidden: exceeded quota: q";
@@ -33,6 +34,8 @@ class FailureMessageTest {
         assertThat(FailureMessage.of(new IllegalStateException("no node"))).isEqualTo("no node");
         assertThat(FailureMessage.of(new KubernetesClientException("refused", 500, null)))
                 .isEqualTo("refused");
+        assertThat(FailureMessage.of(new AccessDeniedException("/data")))
+                .isEqualTo("/data: permission denied");
         var unreachable =
                 new KubernetesClientException("An error has occurred.", new ConnectException());
         assertThat(FailureMessage.of(unreachable)).isEqualTo("ConnectException");

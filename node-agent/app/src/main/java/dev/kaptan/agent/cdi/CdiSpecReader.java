@@ -2,6 +2,7 @@ package dev.kaptan.agent.cdi;
 
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.service.FileErrors;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +89,9 @@ public final class CdiSpecReader {
                     .toList();
         } catch (IOException unreadable) {
             LOG.warn(
-                    "Cannot list CDI specifications in {}: {}", directory, unreadable.getMessage());
+                    "Cannot list CDI specifications in {}: {}",
+                    directory,
+                    FileErrors.message(unreadable));
             return List.of();
         }
     }

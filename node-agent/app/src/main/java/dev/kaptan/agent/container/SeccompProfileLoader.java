@@ -1,6 +1,7 @@
 package dev.kaptan.agent.container;
 
 import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.service.FileErrors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public record SeccompProfileLoader(Path directory, boolean confinesByDefault) {
         } catch (NoSuchFileException missing) {
             throw failure(file, "no such file or directory");
         } catch (IOException e) {
-            throw failure(file, String.valueOf(e.getMessage()));
+            throw failure(file, FileErrors.message(e));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.staticpod;
 
+import dev.kaptan.service.FileErrors;
+
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
@@ -64,7 +66,7 @@ final class StaticPodManifestReader {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            LOG.warn("the manifests in {} cannot be read: {}", directory, e.getMessage());
+            LOG.warn("the manifests in {} cannot be read: {}", directory, FileErrors.message(e));
             return List.copyOf(files.keySet());
         }
     }

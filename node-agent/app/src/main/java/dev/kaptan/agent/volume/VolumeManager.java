@@ -8,6 +8,7 @@ import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.service.FileErrors;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -232,7 +233,7 @@ public final class VolumeManager {
         } catch (IOException e) {
             throw PodConfigException.of(
                     "cannot read \"%s\" in volume \"%s\": %s"
-                            .formatted(file, volumeName, e.getMessage()));
+                            .formatted(file, volumeName, FileErrors.message(e)));
         }
     }
 
@@ -304,7 +305,7 @@ public final class VolumeManager {
                 drivers.release(uid);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e.getMessage(), e);
+            throw new UncheckedIOException(FileErrors.message(e), e);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.platform;
+package dev.kaptan.service;
 
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -22,7 +22,7 @@ public final class FileErrors {
     }
 
     /** Returns {@code PATH: REASON} for a file exception, and the message of any other. */
-    public static String message(Exception failure) {
+    public static String message(Throwable failure) {
         return switch (failure) {
             case FileSystemException e when e.getReason() != null -> String.valueOf(e.getMessage());
             case AccessDeniedException e -> e.getFile() + ": permission denied";
@@ -30,7 +30,7 @@ public final class FileErrors {
             case FileAlreadyExistsException e -> e.getFile() + ": already exists";
             case NotDirectoryException e -> e.getFile() + ": not a directory";
             case DirectoryNotEmptyException e -> e.getFile() + ": directory not empty";
-            case CharacterCodingException _ -> "not UTF-8 text";
+            case CharacterCodingException e -> "not UTF-8 text";
             default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         };
     }

@@ -1,9 +1,7 @@
-package dev.kaptan.standalone.platform;
+package dev.kaptan.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
-
-import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -11,10 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 class FileErrorsTest {
 
@@ -38,18 +34,6 @@ class FileErrorsTest {
         assertThat(FileErrors.message(new AccessDeniedException("a", null, "is locked")))
                 .isEqualTo("a: is locked");
         assertThat(FileErrors.message(new IOException("disk full"))).isEqualTo("disk full");
-    }
-
-    @Test
-    void aFullDiskOrQuotaIsNotReportedAsAMissingPermission() {
-        for (var reason : List.of("No space left on device", "Disk quota exceeded")) {
-            for (var failure :
-                    List.of(new IOException(reason), new FileSystemException("a", null, reason))) {
-                assertThat(DataDirectoryMarker.unwritableMessage(Path.of("data"), failure))
-                        .contains(reason + "): free space");
-            }
-        }
-        assertThat(FileErrors.isDiskFull(new AccessDeniedException("a"))).isFalse();
     }
 
     private static String message(ThrowingCallable action) {
