@@ -229,7 +229,8 @@ class RestrictedHostIT {
                 Stream.concat(Stream.of("5000", "6443", "8080", "8443"), Stream.of(nodePorts))
                         .map("127.0.0.1:"::concat)
                         .toList();
-        assertThat(host.asRoot().shell("ss -Hltun | awk '{ print $5 }'").lines())
+        // pasta keeps a socket for the responses to an outgoing datagram, such as a DNS query.
+        assertThat(host.asRoot().shell("ss -Hltunp | awk '!/^udp.*pasta/ { print $5 }'").lines())
                 .isSubsetOf(expected);
         assertThat(host.asRoot().shell("ss -Hlx")).as("abstract sockets").doesNotContain("@");
         assertThat(
