@@ -3,6 +3,7 @@ package dev.kaptan.junit.exploration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.junit.Exploration;
+import dev.kaptan.junit.example.Greeting;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
