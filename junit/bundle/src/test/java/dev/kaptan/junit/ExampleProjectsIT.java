@@ -29,7 +29,7 @@ class ExampleProjectsIT {
 
     @ParameterizedTest(name = "{0} on Java {1}")
     @CsvSource({
-        "java-operator-sdk, 21, 10",
+        "java-operator-sdk, 21, 11",
         "spring-cloud-kubernetes, 25, 2",
         "quarkus, 21, 1",
         "fabric8-6, 21, 2",
@@ -81,7 +81,7 @@ class ExampleProjectsIT {
                 reconciler,
                 Files.readString(reconciler).replace(side(change, "-"), side(change, "+")));
         assertThat(mavenTest(25, "-Dtest=GreetingExplorationTest"))
-                .contains(blocks(tutorial, "text").getFirst());
+                .containsSubsequence(blocks(tutorial, "text"));
     }
 
     private static String side(List<String> diff, String sign) {
