@@ -97,7 +97,7 @@ class ExploreIT {
                         "Sees every edit",
                         "Survives faults",
                         "No findings")
-                .contains("secrets: delete", "Secret explore/ada: data.password");
+                .contains("greetings.example.com: patch", "Secret explore/ada: data.password");
         assertThat(junitXml("testcase")).isGreaterThan(60);
         assertThat(junitXml("failure")).isZero();
     }
