@@ -185,7 +185,7 @@ public final class KaptanCluster implements AutoCloseable {
     /**
      * Injects a fault, which never affects the cluster's own components. {@link #client()} is named
      * {@code test}, and an HTTPS client has the name of its user. If several faults match a
-     * request, the oldest applies.
+     * request, the oldest applies. Those for watches apply once a watch is open.
      */
     public InjectedFault inject(Fault fault) {
         return embedded().inject(fault);

@@ -205,6 +205,10 @@ class KaptanClusterTest {
             awaitPods(cluster, "Running");
             assertThat(conflict.hits()).isOne();
 
+            // The expiry is injected while the request for the watch is on its way.
+            var slow =
+                    cluster.inject(
+                            Fault.delay(Duration.ofMillis(300)).verb("watch").client("operator"));
             var ended = new CompletableFuture<WatcherException>();
             operator.pods()
                     .watch(
@@ -217,6 +221,9 @@ class KaptanClusterTest {
                                     ended.complete(cause);
                                 }
                             });
+            Polling.await("the request for the watch")
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> slow.hits() == 1);
             cluster.inject(Fault.watchExpiry().client("operator"));
             assertThat(ended.orTimeout(1, TimeUnit.MINUTES).join().isHttpGone()).isTrue();
         }

@@ -234,7 +234,8 @@ public final class Kaptan implements AutoCloseable {
     }
 
     /**
-     * Injects a fault. If several faults match a request, the oldest applies.
+     * Injects a fault. If several faults match a request, the oldest applies. Those for watches
+     * apply once a watch is open.
      *
      * @param fault the fault and the requests that it affects
      * @return the fault in effect

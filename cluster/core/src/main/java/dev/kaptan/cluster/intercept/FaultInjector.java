@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Applies the oldest matching fault to each request of a test's clients. Thread-safe. */
+/**
+ * Applies the oldest matching fault to each request of a test's clients, and the oldest fault for
+ * watches to each watch that opens. Thread-safe.
+ */
 public final class FaultInjector implements RequestInterceptor {
 
     private final OpenWatches watches;
@@ -36,8 +39,18 @@ public final class FaultInjector implements RequestInterceptor {
         private final AtomicInteger hits = new AtomicInteger();
         private Runnable lag = () -> {};
 
+        /** The watches that were open when the fault was injected. It has hit them already. */
+        private List<WatchRelay> found = List.of();
+
         ActiveFault(FaultSpec spec) {
             this.spec = spec;
+        }
+
+        boolean isForWatches() {
+            return switch (spec.effect()) {
+                case ERROR, DELAY, LOST_RESPONSE -> false;
+                case WATCH_LAG, WATCH_DROP, WATCH_EXPIRY -> true;
+            };
         }
 
         boolean matches(ClientRequest request) {
@@ -90,18 +103,17 @@ public final class FaultInjector implements RequestInterceptor {
     }
 
     /** Adds a fault. A fault for watches also affects those that are open. */
-    public InjectedFault inject(FaultSpec spec) {
+    public synchronized InjectedFault inject(FaultSpec spec) {
         var fault = new ActiveFault(spec);
         if (spec.effect() == Effect.WATCH_LAG) {
             fault.lag = watches.delay(fault::matches, spec.duration());
         }
-        var open =
-                spec.effect() == Effect.ERROR || spec.effect() == Effect.DELAY
-                        ? List.<WatchRelay>of()
-                        : watches.matching(fault::matches);
-        fault.hits.set(open.size());
+        if (fault.isForWatches()) {
+            fault.found = watches.matching(fault::matches);
+        }
+        fault.hits.set(fault.found.size());
         faults.add(fault);
-        for (var watch : open) {
+        for (var watch : fault.found) {
             fault.note(watch.request());
             end(watch, spec.effect());
         }
@@ -135,35 +147,47 @@ public final class FaultInjector implements RequestInterceptor {
 
     @Override
     public ApiResponse intercept(ClientRequest request, Next next) throws InterruptedException {
+        var response = serve(request, next);
+        if (response instanceof ApiResponse.Watch watch
+                && watch.frames() instanceof WatchRelay relay) {
+            opened(relay);
+        }
+        return response;
+    }
+
+    private ApiResponse serve(ClientRequest request, Next next) throws InterruptedException {
         for (var fault : faults) {
-            // A lag is applied separately and does not keep later faults from a watch.
-            if (fault.matches(request)
-                    && fault.tryHit()
-                    && fault.spec.effect() != Effect.WATCH_LAG) {
+            if (!fault.isForWatches() && fault.matches(request) && fault.tryHit()) {
                 fault.note(request);
-                return apply(fault.spec, next);
+                if (fault.spec.effect() != Effect.DELAY) {
+                    throw fault.spec.effect() == Effect.ERROR
+                            ? failure(fault.spec.code())
+                            : loseResponse(next);
+                }
+                Thread.sleep(fault.spec.duration());
+                break;
             }
         }
         return next.proceed();
     }
 
-    private static ApiResponse apply(FaultSpec spec, Next next) throws InterruptedException {
-        return switch (spec.effect()) {
-            case ERROR -> throw failure(spec.code());
-            case DELAY -> {
-                Thread.sleep(spec.duration());
-                yield next.proceed();
+    /**
+     * Applies the faults for watches to one that is now among the open ones, so that it cannot miss
+     * a fault that was injected while its request was served.
+     */
+    private synchronized void opened(WatchRelay watch) {
+        for (var fault : faults) {
+            // A lag is applied separately and does not keep later faults from a watch.
+            if (fault.isForWatches()
+                    && fault.matches(watch.request())
+                    && !fault.found.contains(watch)
+                    && fault.tryHit()
+                    && fault.spec.effect() != Effect.WATCH_LAG) {
+                fault.note(watch.request());
+                end(watch, fault.spec.effect());
+                return;
             }
-            case LOST_RESPONSE -> throw loseResponse(next);
-            case WATCH_LAG, WATCH_DROP, WATCH_EXPIRY -> {
-                var response = next.proceed();
-                if (response instanceof ApiResponse.Watch watch
-                        && watch.frames() instanceof WatchRelay relay) {
-                    end(relay, spec.effect());
-                }
-                yield response;
-            }
-        };
+        }
     }
 
     private static ResponseLostException loseResponse(Next next) throws InterruptedException {
