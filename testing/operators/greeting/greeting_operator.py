@@ -3,9 +3,11 @@
 
 For each Greeting it keeps a ConfigMap with the text, a Secret with a random password, a farewell
 and a server if the spec asks for them, and an entry in the namespace `default`, which a finalizer removes.
+With $GREETING_SERVER_PORT, a Greeting is done only once its server responds to HTTP on that port.
 It needs only Python's standard library, and starts in a tenth of the time of a JVM.
 """
 import base64
+import contextlib
 import http.client
 import json
 import os
@@ -207,7 +209,7 @@ def ensure_server(greeting, namespace, name):
     pod = {"containers": [{"name": "server", "image": server["image"]}], "nodeSelector": server.get("nodeSelector"),
            "tolerations": None if BUG == "ignores-tolerations" else server.get("tolerations")}
     claim = {"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
-    spec = {"replicas": server["replicas"], "podManagementPolicy": "Parallel", "selector": {"matchLabels": metadata["labels"]},
+    spec = {"replicas": server["replicas"], "serviceName": name, "podManagementPolicy": "Parallel", "selector": {"matchLabels": metadata["labels"]},
             "template": {"metadata": {"labels": metadata["labels"]}, "spec": pod}, "volumeClaimTemplates": [claim]}
 
     def chosen(of):
@@ -227,6 +229,20 @@ def ensure_server(greeting, namespace, name):
             continue
         if (namespace, pod_name) in seen_terminating if BUG == "needs-to-see-termination" else not call("GET", path(PODS, namespace, pod_name)):
             call("DELETE", path(CLAIMS, namespace, each["metadata"]["name"]))
+
+
+def await_server(greeting, namespace, name, port):
+    if call("GET", path("services", namespace, name)) is None:
+        metadata = child(greeting, name, None)["metadata"]
+        call("POST", path("services", namespace), {"metadata": metadata, "spec": {"clusterIP": "None", "selector": metadata["labels"]}})
+    host = f"{name}-0.{name}.{namespace}.svc"
+    try:
+        with contextlib.closing(http.client.HTTPConnection(host, port, timeout=1)) as server:
+            server.request("GET", "/")
+            server.getresponse()
+    except OSError as error:
+        time.sleep(0.3)
+        raise ApiError(0, f"cannot connect to {host}: {error}")
 
 
 def set_status(greeting, text):
@@ -269,6 +285,8 @@ def ensure_children(greeting, namespace, name):
         call("DELETE", path(MAPS, namespace, f"{name}-farewell"))
     if "server" in spec:
         ensure_server(greeting, namespace, name)
+        if "GREETING_SERVER_PORT" in os.environ:
+            await_server(greeting, namespace, name, int(os.environ["GREETING_SERVER_PORT"]))
     elif SETS in caches and (namespace, name) in caches[SETS]:
         call("DELETE", path(SETS, namespace, name))
 

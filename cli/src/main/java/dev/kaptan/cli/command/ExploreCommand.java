@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.OperatorExploration;
 import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.Manifest;
@@ -16,6 +17,9 @@ import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.MonotonicClock;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.platform.UserDirectories;
+import dev.kaptan.standalone.process.EmbeddedNode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -217,9 +221,9 @@ final class ExploreCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "DURATION",
             description =
-                    "Longest pause of the operator, such as a retry delay (default"
-                            + " ${DEFAULT-VALUE})")
-    private String timeout = "10s";
+                    "Longest pause of the operator, such as a retry delay (default: 10s; 1m with"
+                            + " real Pods)")
+    private @Nullable String timeout;
 
     @Option(
             names = "--requeue-delay",
@@ -252,6 +256,14 @@ final class ExploreCommand implements Callable<Integer> {
     private Path reports = Path.of("kaptan-explore");
 
     @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description =
+                    "simulated, or embedded for real Pods on one node, which needs Linux and root"
+                            + " (default ${DEFAULT-VALUE})")
+    private String engine = ClusterMetadata.SIMULATED;
+
+    @Option(
             names = "--nodes",
             paramLabel = "N",
             description = "Simulated nodes (default ${DEFAULT-VALUE})")
@@ -279,7 +291,7 @@ final class ExploreCommand implements Callable<Integer> {
 
     /** On a signal, the JVM waits until the reports have the results so far. */
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var interrupted = new AtomicBoolean();
         var ended = new CompletableFuture<Boolean>();
         var hook =
@@ -289,8 +301,8 @@ final class ExploreCommand implements Callable<Integer> {
                             .join();
                 });
         Runtime.getRuntime().addShutdownHook(hook);
-        try {
-            return explore(interrupted::get);
+        try (var node = realNode()) {
+            return explore(node, interrupted::get);
         } finally {
             ended.complete(true);
             try {
@@ -301,8 +313,24 @@ final class ExploreCommand implements Callable<Integer> {
         }
     }
 
-    private int explore(BooleanSupplier interrupted) throws IOException {
-        var exploration = exploration();
+    private @Nullable EmbeddedNode realNode() throws IOException, InterruptedException {
+        if (engine.equals(ClusterMetadata.SIMULATED)) {
+            return null;
+        }
+        if (!engine.equals(ClusterMetadata.EMBEDDED)) {
+            throw new IllegalArgumentException(
+                    "--engine must be simulated or embedded, not " + engine);
+        }
+        if (nodes != 1 || Objects.requireNonNullElse(jobs, 1) != 1) {
+            throw new IllegalArgumentException(
+                    "--engine embedded has one node and one run at a time: omit --nodes and"
+                            + " --jobs");
+        }
+        return new EmbeddedNode(UserDirectories.cache().resolve("kaptan/explore"));
+    }
+
+    private int explore(@Nullable RealNodes node, BooleanSupplier interrupted) throws IOException {
+        var exploration = exploration(node);
         var accepted =
                 baseline == null || updateBaseline
                         ? Baseline.NONE
@@ -341,7 +369,7 @@ final class ExploreCommand implements Callable<Integer> {
                 DurableFiles.Mode.READABLE);
     }
 
-    private OperatorExploration exploration() throws IOException {
+    private OperatorExploration exploration(@Nullable RealNodes node) throws IOException {
 
         if (updateBaseline
                 && (baseline == null || replay != null || time != null || !only.isEmpty())) {
@@ -357,7 +385,7 @@ final class ExploreCommand implements Callable<Integer> {
         var properties = CheckSelection.properties(only, skipped, test != null, !rbac.isEmpty());
         // A test may use a database or a port of this host.
         int defaultJobs =
-                test != null
+                test != null || node != null
                         ? 1
                         : Math.min(
                                 2 * Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_JOBS);
@@ -371,10 +399,11 @@ final class ExploreCommand implements Callable<Integer> {
                         Objects.requireNonNullElse(jobs, defaultJobs)),
                 manifests(),
                 new OperatorExploration.ClusterOptions(
-                        KubernetesRelease.parse(version), nodes, disabled),
+                        KubernetesRelease.parse(version), nodes, disabled, node),
                 new RunSettings(
                         GoDuration.parseNonNegative(quietPeriod),
-                        GoDuration.parseNonNegative(timeout),
+                        GoDuration.parseNonNegative(
+                                Objects.requireNonNullElse(timeout, node == null ? "10s" : "1m")),
                         GoDuration.parseNonNegative(requeueDelay),
                         ignoredFields()),
                 new CheckSelection(

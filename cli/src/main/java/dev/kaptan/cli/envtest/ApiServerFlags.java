@@ -166,6 +166,7 @@ final class ApiServerFlags {
         var keys = new ServiceAccountKeys(signing, publicKey(signing), issuers.getFirst());
         return new InMemoryServerSettings(
                 clock,
+                "127.0.0.1",
                 securePort,
                 !modes.contains("AlwaysAllow"),
                 serviceCidr,

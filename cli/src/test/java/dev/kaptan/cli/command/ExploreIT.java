@@ -209,7 +209,7 @@ class ExploreIT {
                                   image: greeter
                                   args: [/etc/greeter/bug, $(POD_NAME)]
                                   env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-                                  volumeMounts: [{name: settings, mountPath: /etc/greeter}]
+                                  volumeMounts: [{name: settings, mountPath: /etc/greeter}, {name: settings, mountPath: /greeter-bug, subPath: bug}]
                         ---
                         {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {bug: no-owner}}
                         """);
@@ -217,6 +217,7 @@ class ExploreIT {
                 """
                 set -e
                 test "$(cat /var/run/secrets/kubernetes.io/serviceaccount/namespace)" = greeter-system
+                cmp /etc/greeter/bug /greeter-bug
                 test "$(KUBECONFIG=/dev/null kubectl get pod "$2" -o 'jsonpath={.metadata.ownerReferences[0].kind}')" = ReplicaSet
                 exec python3 -c 'import os, socket, sys; probe = socket.create_server(("127.0.0.1", 18081)); probe.set_inheritable(True); os.execv(sys.argv[1], sys.argv[1:])' "$0" "$(cat "$1")"
                 """;

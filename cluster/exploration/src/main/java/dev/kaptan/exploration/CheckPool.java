@@ -3,6 +3,7 @@ package dev.kaptan.exploration;
 import dev.kaptan.exploration.property.Check;
 import dev.kaptan.exploration.property.Property;
 import dev.kaptan.exploration.report.CheckResult;
+import dev.kaptan.exploration.run.Explorer;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -81,7 +82,7 @@ final class CheckPool {
         for (var property : List.copyOf(listings.keySet())) {
             var listing = Objects.requireNonNull(listings.get(property));
             if (listing.isDone()) {
-                var listed = resultOf(listing);
+                var listed = Explorer.resultOf(listing);
                 listings.remove(property);
                 checks.put(property, listed);
                 listed.forEach(
@@ -92,7 +93,7 @@ final class CheckPool {
 
     private void collectResults() {
         for (var ended : running.values().stream().filter(Future::isDone).toList()) {
-            var result = resultOf(ended);
+            var result = Explorer.resultOf(ended);
             running.remove(result.check());
             results.put(result.check(), result);
             progress.checked(result, running.size(), listings.isEmpty() ? estimate() : null);
@@ -111,16 +112,6 @@ final class CheckPool {
     /** Most checks take one run. */
     private Duration estimate() {
         return checker.elapsed().dividedBy(checker.runs()).multipliedBy(running.size());
-    }
-
-    static <T> T resultOf(Future<T> ended) {
-        if (ended.state() != Future.State.FAILED) {
-            return ended.resultNow();
-        }
-        if (ended.exceptionNow() instanceof Error error) {
-            throw error;
-        }
-        throw (RuntimeException) ended.exceptionNow();
     }
 
     private Stream<CheckResult> resultsOf(Property property) {

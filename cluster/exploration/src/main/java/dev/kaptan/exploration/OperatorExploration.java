@@ -3,6 +3,7 @@ package dev.kaptan.exploration;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.OperatorManifests;
@@ -22,13 +23,17 @@ import dev.kaptan.exploration.run.Explorer;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.service.MonotonicClock;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -47,14 +52,22 @@ public record OperatorExploration(
      * The cluster of each run.
      *
      * @param disabled components and controllers, as for {@link ClusterBuilder#disable}
+     * @param realNodes replace the simulated nodes; null to keep those
      */
-    public record ClusterOptions(KubernetesRelease release, int nodes, List<String> disabled) {
+    public record ClusterOptions(
+            KubernetesRelease release,
+            int nodes,
+            List<String> disabled,
+            @Nullable RealNodes realNodes) {
 
         /** Starts a cluster whose {@code kubernetes} Service advertises a port. */
         public TestCluster start(int port) {
-            return new TestCluster(
-                    clock -> InMemoryServerSettings.of(clock, port, true).with(release),
-                    KaptanCluster.builder().nodes(nodes).disable(disabled));
+            Function<Clock, InMemoryServerSettings> settings =
+                    clock -> InMemoryServerSettings.of(clock, port, true).with(release);
+            var builder = KaptanCluster.builder().disable(disabled);
+            return realNodes == null
+                    ? new TestCluster(settings, builder.nodes(nodes))
+                    : new TestCluster(settings, builder, realNodes);
         }
     }
 
@@ -72,8 +85,12 @@ public record OperatorExploration(
             Baseline baseline,
             UnaryOperator<String> replayCommand)
             throws IOException {
-        var subject = new Subject(manifests, program.test() != null, selection);
-        try (var testbeds = new ProcessTestbeds(program, manifests, settings, cluster::start)) {
+        var subject =
+                new Subject(
+                        manifests, program.test() != null, cluster.realNodes() != null, selection);
+        try (var testbeds =
+                new ProcessTestbeds(
+                        program, manifests, settings, cluster::start, cluster.realNodes())) {
             var checker =
                     new PropertyChecker(
                             Explorer.on(testbeds, settings), subject, new MonotonicClock());
@@ -134,7 +151,7 @@ public record OperatorExploration(
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
-            return CheckPool.resultOf(run);
+            return Explorer.resultOf(run);
         }
     }
 

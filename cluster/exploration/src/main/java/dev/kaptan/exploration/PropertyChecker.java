@@ -82,11 +82,11 @@ public final class PropertyChecker {
                 : result;
     }
 
-    private <T> T decide(String check, Function<Judge, T> question) {
+    private <T> T decide(String check, Function<Judge, T> query) {
         if (isOutOfTime()) {
             explorer.stop();
         }
-        return explorer.decide(check, question);
+        return explorer.decide(check, query);
     }
 
     boolean isOutOfTime() {

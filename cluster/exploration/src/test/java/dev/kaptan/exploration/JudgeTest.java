@@ -318,6 +318,31 @@ class JudgeTest {
         assertThat(findings()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "5d1e0c77ab, true",
+        "sha256:5d1e0c77ab, true",
+        "'2027-01-01T10:00:00Z', true",
+        "blue, false"
+    })
+    void anAnnotationThatOnlyAnEditAddsIsNoFindingIfItMarksTheChange(String value, boolean marks) {
+        explore(
+                "level-triggered",
+                run -> {
+                    correct(run);
+                    if (run.step.equals("edit")) {
+                        run.put(
+                                "StatefulSet",
+                                "a",
+                                "{metadata: {annotations: {input: '%s'}}}".formatted(value));
+                    } else if (!run.has("StatefulSet", "a")) {
+                        run.put("StatefulSet", "a", "{}");
+                    }
+                });
+
+        assertThat(findings()).hasSize(marks ? 0 : 1);
+    }
+
     @Test
     void anEditThatIsNotLevelTriggeredStillGetsItsFaults() {
         explore(

@@ -275,7 +275,7 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
                         Duration.ofMinutes(time));
         return new PropertyChecker(
                 new Explorer(this, SETTINGS),
-                new Subject(MANIFESTS, false, selection),
+                new Subject(MANIFESTS, false, false, selection),
                 () -> Instant.EPOCH.plus(Duration.ofMinutes(plans.size())));
     }
 

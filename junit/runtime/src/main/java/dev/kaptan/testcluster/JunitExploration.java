@@ -12,6 +12,7 @@ import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.property.Check;
 import dev.kaptan.exploration.property.CheckSelection;
+import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Outcome.Failed;
 import dev.kaptan.exploration.property.Outcome.Noted;
 import dev.kaptan.exploration.property.Outcome.Passed;
@@ -90,7 +91,7 @@ final class JunitExploration implements ExplorationBackend {
         checker =
                 new PropertyChecker(
                         explorer,
-                        new Subject(manifests, settings.hasTest(), selection),
+                        new Subject(manifests, settings.hasTest(), false, selection),
                         new MonotonicClock());
     }
 

@@ -31,14 +31,12 @@ import dev.kaptan.cluster.intercept.OpenWatches;
 import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.snapshot.ExportedObjects;
 import dev.kaptan.controller.ControllerSettings;
-import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.fault.Fault;
 import dev.kaptan.fault.InjectedFault;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
-import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.CpuQuota;
@@ -56,7 +54,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -81,12 +78,6 @@ public final class InMemoryBackend implements Backend {
     /** How long a request waits for an API server that is starting. */
     private static final Duration START_TIMEOUT = CpuQuota.stretch(Duration.ofMinutes(1));
 
-    /** The node monitor grace period: unlimited, because simulated nodes send no heartbeats. */
-    private static final Duration NEVER = Duration.ofDays(100_000);
-
-    private static final int MAX_CONCURRENT_WRITES = 16;
-    private static final int TERMINATED_POD_THRESHOLD = 12_500;
-
     private final AdvanceableClock clock;
     private volatile InMemoryServerSettings settings;
     private volatile boolean loaded;
@@ -94,6 +85,7 @@ public final class InMemoryBackend implements Backend {
     private final InMemoryKeyValueStore memory;
     private final InProcessAdapter transport = new InProcessAdapter();
     private final BackendForwarder forwarder;
+    private final @Nullable RealNodes realNodes;
     private volatile CompletableFuture<InMemoryApiServer> server = new CompletableFuture<>();
     private volatile @Nullable SimulatedNodesComponent nodes;
     private final FaultInjector faults =
@@ -113,12 +105,17 @@ public final class InMemoryBackend implements Backend {
             Function<Clock, InMemoryServerSettings> settings,
             Instrumentation instrumentation) {
         this.clock = clock;
-        this.settings = settings.apply(clock);
+        realNodes = instrumentation.realNodes();
+        this.settings =
+                realNodes == null ? settings.apply(clock) : realNodes.adapt(settings.apply(clock));
         this.instrumentation = instrumentation;
         memory = new InMemoryKeyValueStore(clock);
         forwarder =
-                instrumentation.forwarder(
-                        new SimulatedKubeletApi(this::nodes, instrumentation.script(), clock));
+                realNodes != null
+                        ? realNodes.forwarder()
+                        : instrumentation.forwarder(
+                                new SimulatedKubeletApi(
+                                        this::nodes, instrumentation.script(), clock));
         BootstrapObjectCache.copyTo(memory);
         compactLater();
     }
@@ -262,10 +259,14 @@ public final class InMemoryBackend implements Backend {
     private RequestHandler handler(
             Function<InMemoryApiServer, HandlerChain.Entry> entry, RequestDecorator decorator) {
         RequestDecorator simulating =
-                (request, next) ->
-                        decorator.serve(
-                                request,
-                                () -> SimulatedKubeletApi.respondTo(next.get(), request.method()));
+                realNodes != null
+                        ? decorator
+                        : (request, next) ->
+                                decorator.serve(
+                                        request,
+                                        () ->
+                                                SimulatedKubeletApi.respondTo(
+                                                        next.get(), request.method()));
         var current = new AtomicReference<@Nullable ServerEntry>();
         return exchange -> {
             InMemoryApiServer api;
@@ -347,6 +348,19 @@ public final class InMemoryBackend implements Backend {
     }
 
     @Override
+    public List<Component> nodeAgents(ComponentClients clients) {
+        return realNodes == null
+                ? List.of()
+                : List.of(
+                        realNodes.agents(
+                                clients,
+                                certificates ->
+                                        handler(
+                                                api -> api.authenticating(certificates, true),
+                                                instrumentation.decorator("node"))));
+    }
+
+    @Override
     public Component simulatedNodes(ComponentClients clients, int count, boolean runPods) {
         var component =
                 new SimulatedNodesComponent(
@@ -375,40 +389,16 @@ public final class InMemoryBackend implements Backend {
     @Override
     public ServiceSetup<ControllerSettings> controllerManager() {
         var controllers =
-                new ControllerSettings(
-                        new ControllerSettings.Network(
-                                IpPrefix.parseOnePerFamily(
-                                        family().join(
-                                                        SimulatedNodes.POD_RANGE,
-                                                        SimulatedNodes.IPV6_POD_RANGE)),
-                                IpPrefix.parseOnePerFamily(
-                                        family().serviceRanges(IpPrefix.parseIpv4("192.0.2.0/24"))),
-                                null),
-                        null,
-                        null,
-                        MAX_CONCURRENT_WRITES,
-                        new ControllerSettings.NodeLifecycle(NEVER, EvictionRates.DEFAULT),
-                        TERMINATED_POD_THRESHOLD,
-                        settings.apis().servesPods(),
-                        Set.of(),
-                        Plugins.NONE);
+                InMemoryComponentSettings.controllers(
+                        family(), settings.apis().servesPods(), realNodes);
         return new ServiceSetup<>(
                 controllers, null, embedding.telemetry(ControllerManagerComponent.NAME));
     }
 
-    /** Shortens the scheduler's backoff, which a test would have to sit out in real time. */
     @Override
     public ServiceSetup<SchedulerSettings> scheduler(Plugins plugins) {
-        var standard = SchedulerSettings.STANDARD;
-        var config =
-                new SchedulerConfig(
-                        Duration.ofMillis(10),
-                        Duration.ofMillis(100),
-                        standard.config().profiles(),
-                        List.of());
         return new ServiceSetup<>(
-                new SchedulerSettings(config, standard.parallelBindings(), Plugins.NONE)
-                        .with(plugins),
+                InMemoryComponentSettings.scheduler().with(plugins),
                 null,
                 embedding.telemetry(SchedulerComponent.NAME));
     }

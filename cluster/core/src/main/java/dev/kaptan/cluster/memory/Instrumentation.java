@@ -6,6 +6,8 @@ import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 
+import org.jspecify.annotations.Nullable;
+
 /** How a test observes and scripts a cluster in memory. The defaults change nothing. */
 public interface Instrumentation {
 
@@ -29,6 +31,11 @@ public interface Instrumentation {
     /** Returns the decorator of a component's requests, such as {@code kube-scheduler}'s. */
     default RequestDecorator decorator(String component) {
         return RequestDecorator.NONE;
+    }
+
+    /** Returns the nodes that run containers, or null if there are only simulated ones. */
+    default @Nullable RealNodes realNodes() {
+        return null;
     }
 
     /** Returns what the containers of simulated nodes do. */

@@ -4,6 +4,6 @@ package dev.kaptan.exploration.judge;
 public sealed interface Decision<T> {
     record Decided<T>(T value) implements Decision<T> {}
 
-    /** The judge must be asked again after this run. */
+    /** The judge must be evaluated again after this run. */
     record RunFirst<T>(RunPlan plan) implements Decision<T> {}
 }

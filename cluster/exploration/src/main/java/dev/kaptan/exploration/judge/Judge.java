@@ -21,13 +21,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Answers questions about an operator from its runs so far. Runs without a fault define the
+ * Evaluates queries about an operator from its runs so far. Runs without a fault define the
  * expected state and show what varies; a fault is blamed only for what they do not show.
  *
- * <p>A question is a pure function of a judge. If it calls a method that lacks a run, {@link
- * #decide} abandons it and returns the plan of that run. It is then asked again from its beginning,
- * so it reads as a sequence although it keeps no state. The goals that the methods return never
- * need a run.
+ * <p>A query is a pure function of a judge. If it calls a method that lacks a run, {@link #decide}
+ * abandons it and returns the plan of that run. It is then evaluated again from its beginning, so
+ * it reads as a sequence although it keeps no state. The goals that the methods return never need a
+ * run.
  *
  * @see <a href="https://www.usenix.org/conference/osdi22/presentation/sun">Sieve (OSDI 2022)</a>
  */
@@ -59,10 +59,10 @@ public final class Judge {
         }
     }
 
-    /** Returns the answer to a question, or the next run that it needs. */
-    public static <T> Decision<T> decide(Evidence evidence, Function<Judge, T> question) {
+    /** Returns the result of a query, or the next run that it needs. */
+    public static <T> Decision<T> decide(Evidence evidence, Function<Judge, T> query) {
         try {
-            return new Decision.Decided<>(question.apply(new Judge(evidence)));
+            return new Decision.Decided<>(query.apply(new Judge(evidence)));
         } catch (MissingRun missing) {
             return new Decision.RunFirst<>(missing.plan);
         }

@@ -137,14 +137,21 @@ public record OperatorDeployment(Manifest manifest) {
     /**
      * Returns a Pod, its ReplicaSet and the Deployment. Each adopts the one before it, so that the
      * Pod has the same name in every run.
+     *
+     * @param scheduled false keeps the Pod pending, since a real node would start a second operator
      */
-    List<Manifest> objects(String namespace, String account) {
+    List<Manifest> objects(String namespace, String account, boolean scheduled) {
         var deployment =
                 OperatorManifests.inNamespace(manifest, namespace)
                         .with(object -> {
                             Json.ensureObject(object, "spec").put("replicas", 1);
                             var spec = Json.ensureObject(object, "spec", "template", "spec");
                             spec.remove(DROPPED);
+                            if (!scheduled) {
+                                spec.putArray("schedulingGates")
+                                        .addObject()
+                                        .put("name", "kaptan.dev/runs-on-the-host");
+                            }
                             spec.put("serviceAccountName", account)
                                     .putArray("containers")
                                     .add(container().deepCopy().without("volumeMounts"));

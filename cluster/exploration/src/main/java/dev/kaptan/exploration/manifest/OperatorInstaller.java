@@ -45,13 +45,18 @@ public record OperatorInstaller(
      */
     public void install(TestCluster cluster) {
         var user = new UserClient(cluster);
+        // An operator that manages its own certificate replaces the caBundle.
+        cluster.webhooks().trust(webhookUrl, authorityPem);
         cluster.installCrds(manifests.crds(), () -> createCrds(user), this::routeConversion);
         installObjects(cluster);
         installAccount(cluster.gateway());
         var deployment = manifests.deployment();
         if (deployment != null) {
             for (var each :
-                    deployment.objects(manifests.namespace(), manifests.roles().account())) {
+                    deployment.objects(
+                            manifests.namespace(),
+                            manifests.roles().account(),
+                            !cluster.hasRealNodes())) {
                 each.create(user);
                 cluster.awaitIdle(TIMEOUT);
             }

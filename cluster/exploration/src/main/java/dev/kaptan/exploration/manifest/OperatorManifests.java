@@ -81,8 +81,15 @@ public record OperatorManifests(
                                         each -> !custom || definition(crds, each).isPresent()));
         var setup = new ArrayList<>(sources.setup());
         setup.addAll(byRole.getOrDefault(false, List.of()));
-        sources.deployment().stream()
-                .filter(each -> each.kind().matches("Namespace|ConfigMap|Secret|Service"))
+        // The Pods that the operator creates may need the accounts that it ships.
+        Stream.concat(
+                        sources.deployment().stream()
+                                .filter(each ->
+                                        each.kind().matches("Namespace|ConfigMap|Secret|Service")),
+                        sources.rbac().stream()
+                                .filter(each ->
+                                        each.kind().equals("ServiceAccount")
+                                                && !each.name().equals("default")))
                 .map(each -> inNamespace(each, namespace))
                 .forEach(setup::add);
         var samples = placed(byRole.getOrDefault(true, List.of()), crds, namespace);

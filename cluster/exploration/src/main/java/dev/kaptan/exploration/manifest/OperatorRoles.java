@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param account the name of the ServiceAccount
  * @param user the administrator if there are no roles
- * @param objects the roles and bindings
+ * @param objects the roles and bindings, also those of other accounts
  * @param rules the rules of the roles that are bound to the operator
  */
 public record OperatorRoles(
@@ -81,8 +82,20 @@ public record OperatorRoles(
                         .flatMap(role -> PolicyRule.all(role.object()).stream())
                         .toList();
 
+        var ofOperands =
+                given.stream()
+                        .filter(each -> serviceAccounts(each).noneMatch(name::equals))
+                        .map(each ->
+                                each.with(binding ->
+                                        Json.objectsAt(binding, "subjects").stream()
+                                                .filter(subject ->
+                                                        Json.text(subject, "kind")
+                                                                .equals("ServiceAccount"))
+                                                .forEach(subject ->
+                                                        subject.put("namespace", namespace))));
         var objects =
-                Stream.concat(roles.stream(), bindings.stream())
+                Stream.of(roles.stream(), bindings.stream(), ofOperands)
+                        .flatMap(Function.identity())
                         .flatMap(each -> placed(each, namespace))
                         .toList();
         return new OperatorRoles(name, User.serviceAccount(namespace, name), objects, rules);

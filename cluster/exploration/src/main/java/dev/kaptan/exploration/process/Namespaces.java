@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -38,37 +40,51 @@ final class Namespaces {
             List.of("--user", "--map-current-user", "--keep-caps");
 
     /**
-     * Runs a command with {@code $0/serviceaccount} in the place of a Pod's. An ordinary user
-     * cannot add a directory to {@code /run}, so it is covered by one with links to all that it
-     * has.
+     * Takes an empty directory, pairs of a target and a source, {@code --} and a command. The host
+     * must not change, so a directory that lacks a target is covered by a tmpfs with links to all
+     * that it has.
      */
     private static final String MOUNT_SCRIPT =
             """
-            set -e
-            mount -n --rbind /var/run/ "$0/run"
-            mount -n -t tmpfs -o mode=755 tmpfs /var/run/
-            ln -s "$0"/run/* /var/run/
-            rm -f /var/run/secrets
-            mkdir -p /var/run/secrets/kubernetes.io
-            ln -s "$0/serviceaccount" /var/run/secrets/kubernetes.io/
+            cover() (
+                mount -n -t tmpfs -o mode=755 tmpfs "$0" && cd "$0" && mkdir .host &&
+                    mount -n --rbind "$1" .host && ln -s .host/* .host/.[!.]* . && rm -f '*' '.[!.]*' || exit
+                if [ "$1" = / ]; then PATH=$PATH:/usr/sbin:/sbin pivot_root . .host; else mount -n --move . "$1"; fi
+            )
+            place() {
+                parent=$1
+                while [ ! -e "${parent:=/}" ]; do parent=${parent%/*}; done
+                if [ "$parent" != "$1" ]; then
+                    [ -e "$parent/.host" ] || cover "$parent" || return
+                    if [ -d "$2" ]; then mkdir -p "$1"; else mkdir -p "${1%/*}/" && : >"$1"; fi
+                fi
+                mount -n --bind "$2" "$1"
+            }
+            while [ "$1" != -- ]; do
+                place "$1" "$2" || echo "kaptan: cannot mount $1" >&2
+                shift 2
+            done
+            shift
             exec "$@"
             """;
 
     /** The options that give {@code unshare} its permissions; null if none do. */
     private final @Nullable List<String> permissions;
 
-    /**
-     * @param directory as for {@link #withServiceAccount}
-     */
-    Namespaces(Path directory) {
+    Namespaces(Sandbox sandbox) {
         permissions =
                 Stream.of(List.<String>of(), AS_USER)
                         .filter(each ->
                                 succeeds(
                                         mounting(
                                                 each,
-                                                directory,
-                                                List.of("test", "-d", SERVICE_ACCOUNT))))
+                                                sandbox,
+                                                Map.of(),
+                                                List.of(
+                                                        "test",
+                                                        SERVICE_ACCOUNT,
+                                                        "-ef",
+                                                        sandbox.serviceAccount().toString()))))
                         .findFirst()
                         .orElse(null);
     }
@@ -94,13 +110,13 @@ final class Namespaces {
     }
 
     /**
-     * Returns a command that runs another with the files of a ServiceAccount, if the host allows
-     * it.
+     * Returns a command that runs another with the sandbox's ServiceAccount and further files in
+     * the places that they have in a Pod, if the host allows it.
      *
-     * @param directory has those in {@code serviceaccount}, and an empty {@code run}
+     * @param files a file or directory of this host for each absolute path
      */
-    List<String> withServiceAccount(Path directory, List<String> command) {
-        return permissions == null ? command : mounting(permissions, directory, command);
+    List<String> withFiles(Sandbox sandbox, Map<String, Path> files, List<String> command) {
+        return permissions == null ? command : mounting(permissions, sandbox, files, command);
     }
 
     /**
@@ -108,11 +124,17 @@ final class Namespaces {
      * like a crash.
      */
     private static List<String> mounting(
-            List<String> options, Path directory, List<String> command) {
+            List<String> options, Sandbox sandbox, Map<String, Path> files, List<String> command) {
+        var all = new TreeMap<>(files); // a directory comes before what is in it
+        all.put(SERVICE_ACCOUNT, sandbox.serviceAccount());
         return words(
                 List.of("setsid", "unshare", "--mount"),
                 options,
-                List.of("/bin/sh", "-c", MOUNT_SCRIPT, directory.toString()),
+                List.of("/bin/sh", "-c", MOUNT_SCRIPT, sandbox.mountPoint().toString()),
+                all.entrySet().stream()
+                        .flatMap(each -> Stream.of(each.getKey(), each.getValue().toString()))
+                        .toList(),
+                List.of("--"),
                 command);
     }
 

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,12 @@ import java.util.Set;
 /**
  * What the container of the operator's Deployment would get from a kubelet. The paths of its
  * volumes are replaced by directories of this host.
+ *
+ * @param mounts the file or directory of this host for each path in the container
  */
-record PodEnvironment(List<String> arguments, Map<String, String> variables) {
-    static final PodEnvironment NONE = new PodEnvironment(List.of(), Map.of());
+record PodEnvironment(
+        List<String> arguments, Map<String, String> variables, Map<String, Path> mounts) {
+    static final PodEnvironment NONE = new PodEnvironment(List.of(), Map.of(), Map.of());
 
     /** The operator runs on this host, and must be able to bind its Pod's address. */
     private static final PodAddresses ADDRESSES =
@@ -74,7 +78,11 @@ record PodEnvironment(List<String> arguments, Map<String, String> variables) {
             throws IOException {
         var objects = new ClusterObjects(client);
         var paths = new LinkedHashMap<String, Path>();
+        var scratch = new HashSet<String>();
         for (var mount : deployment.mounts()) {
+            if (mount.volume().has("emptyDir")) {
+                scratch.add(mount.path());
+            }
             var directory = volumes.resolve(Integer.toString(paths.size()));
             var files = files(mount.volume(), objects, namespace);
             if (files != null) {
@@ -104,13 +112,22 @@ record PodEnvironment(List<String> arguments, Map<String, String> variables) {
             variables.keySet().removeAll(OF_THIS_HOST);
             variables.replaceAll((name, value) -> onThisHost(value, paths));
             variables.putIfAbsent("HOSTNAME", deployment.podName());
-            return new PodEnvironment(arguments, variables);
+            paths.keySet().removeIf(each -> wouldHideFiles(each, scratch.contains(each), volumes));
+            return new PodEnvironment(arguments, variables, paths);
         } catch (PodConfigException missing) {
             throw new IllegalArgumentException(
                     "%s: %s; add it with --setup"
                             .formatted(deployment.manifest().source(), missing.getMessage()),
                     missing);
         }
+    }
+
+    /** An {@code emptyDir} usually makes a directory such as {@code /tmp} writable. */
+    private static boolean wouldHideFiles(String target, boolean emptyDir, Path own) {
+        return !target.startsWith("/")
+                || own.startsWith(target)
+                || Path.of("").toAbsolutePath().startsWith(target)
+                || (emptyDir && Files.exists(Path.of(target)));
     }
 
     /** Returns the content of a volume by file name, or null if it is unknown. */
@@ -132,12 +149,28 @@ record PodEnvironment(List<String> arguments, Map<String, String> variables) {
             secret.getData()
                     .forEach((key, encoded) -> files.put(key, Base64.getDecoder().decode(encoded)));
         }
+        var items = Json.objectsAt(volume, map != null ? "configMap" : "secret", "items");
+        if (!items.isEmpty()) {
+            var byKey = Map.copyOf(files);
+            files.clear();
+            items.stream()
+                    .filter(each -> byKey.containsKey(Json.text(each, "key")))
+                    .forEach(each ->
+                            files.put(Json.text(each, "path"), byKey.get(Json.text(each, "key"))));
+        }
         return files.isEmpty() && !volume.has("emptyDir") ? null : files;
     }
 
     private static void write(Path directory, Map<String, byte[]> files) throws IOException {
         for (var file : files.entrySet()) {
-            Files.write(directory.resolve(file.getKey()), file.getValue());
+            var target = directory.resolve(file.getKey()).normalize();
+            if (!target.startsWith(directory)) {
+                throw new IllegalArgumentException(
+                        "the path %s of a volume's item must be relative, without '..'"
+                                .formatted(file.getKey()));
+            }
+            Files.createDirectories(target.resolveSibling(""));
+            Files.write(target, file.getValue());
         }
     }
 

@@ -119,9 +119,28 @@ final class ProcessTestbed implements Testbed {
         }
         var network = lane.network();
         var words = new ArrayList<>(network == null ? List.of() : network.entry());
-        words.addAll(shared.namespaces.withServiceAccount(sandbox.root(), command));
+        words.addAll(shared.namespaces.withFiles(sandbox, files(), command));
         return sandbox.start(
                 words, variables, shared.endpoint.kubeconfig(handler, namespace, end), output);
+    }
+
+    /** Returns the operator's volumes, and with real nodes the DNS settings of a Pod. */
+    private Map<String, Path> files() throws IOException {
+        var files = new HashMap<>(environment.mounts());
+        if (shared.realNodes != null) {
+            var settings =
+                    """
+                    nameserver %s
+                    search %s.svc.cluster.local svc.cluster.local cluster.local
+                    options ndots:5
+                    """
+                            .formatted(shared.realNodes.network().clusterDns(), namespace);
+            files.put(
+                    "/etc/resolv.conf",
+                    Files.writeString(
+                            lane.operator().temporary().resolve("resolv.conf"), settings));
+        }
+        return files;
     }
 
     /**

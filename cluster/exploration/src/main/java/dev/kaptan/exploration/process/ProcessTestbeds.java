@@ -1,5 +1,6 @@
 package dev.kaptan.exploration.process;
 
+import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
@@ -39,6 +40,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
     final ApiEndpoint endpoint;
     final Namespaces namespaces;
     final Map<String, String> webhookFiles;
+    final @Nullable RealNodes realNodes;
     private final IntFunction<TestCluster> clusters;
     private final ExecutorService background =
             Executors.newSingleThreadExecutor(
@@ -59,6 +61,8 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
 
     /**
      * @param clusters starts a cluster that advertises the given port
+     * @param realNodes those of the clusters, which then exist one after the other; null if their
+     *     nodes are simulated
      * @throws IllegalArgumentException if the webhook port is in use, or a certificate would
      *     replace a file
      */
@@ -66,8 +70,10 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
             OperatorProgram program,
             OperatorManifests manifests,
             RunSettings settings,
-            IntFunction<TestCluster> clusters)
+            IntFunction<TestCluster> clusters,
+            @Nullable RealNodes realNodes)
             throws IOException {
+        this.realNodes = realNodes;
         this.program = program;
         this.manifests = manifests;
         this.settings = settings;
@@ -83,8 +89,15 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
             writeCertificate(program.certificateDirectory());
             var first = newLane(null);
             idle.add(first);
-            next = CompletableFuture.supplyAsync(() -> prepare(first), background);
-            namespaces = new Namespaces(first.operator().root());
+            if (realNodes == null) {
+                next = CompletableFuture.supplyAsync(() -> prepare(first), background);
+            }
+            namespaces = new Namespaces(first.operator());
+            if (realNodes != null && !namespaces.areAvailable()) {
+                throw new IllegalArgumentException(
+                        "the operator cannot use the cluster's DNS, because this host allows no"
+                                + " mount namespace");
+            }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -184,7 +197,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         hints.add("If it needs further objects, add them with --setup.");
         if (!namespaces.areAvailable()) {
             hints.add(
-                    "It did not get the files in "
+                    "It did not get its volumes and the files in "
                             + Namespaces.SERVICE_ACCOUNT
                             + ", because this host allows no mount namespace.");
         }
@@ -220,8 +233,8 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         try {
             cluster.enableComponents();
             lane.installer().install(cluster);
-            if (componentsNeeded) {
-                cluster.nodes();
+            if (componentsNeeded || realNodes != null) {
+                cluster.awaitComponents();
             }
             cluster.store().startRecording();
             return cluster;
@@ -245,7 +258,11 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
             var cluster = nextCluster(lane);
             end.add(() -> {
                 componentsNeeded |= cluster.hasComponents();
-                background.execute(cluster::close);
+                if (realNodes == null) {
+                    background.execute(cluster::close);
+                } else {
+                    cluster.close();
+                }
             });
             return new ProcessTestbed(this, lane, cluster, end);
         } catch (IOException e) {

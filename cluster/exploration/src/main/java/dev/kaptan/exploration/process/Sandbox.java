@@ -30,7 +30,7 @@ final class Sandbox implements AutoCloseable {
     private boolean closed;
 
     Sandbox() throws IOException {
-        Files.createDirectories(root.resolve("run"));
+        Files.createDirectories(mountPoint());
         Files.createDirectories(serviceAccount());
         Files.createDirectories(kubeconfig.getParent());
         var own = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
@@ -44,9 +44,9 @@ final class Sandbox implements AutoCloseable {
         }
     }
 
-    /** Returns the directory that {@link Namespaces#withServiceAccount} needs. */
-    Path root() {
-        return root;
+    /** Returns an empty directory, for {@link Namespaces}. */
+    Path mountPoint() {
+        return root.resolve("mount");
     }
 
     Path serviceAccount() {

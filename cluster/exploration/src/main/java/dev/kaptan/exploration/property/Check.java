@@ -2,7 +2,7 @@ package dev.kaptan.exploration.property;
 
 import java.util.function.Function;
 
-/** One test of a property, as a question to the judge. */
+/** One test of a property, as a query to the judge. */
 public final class Check {
     private final Property property;
     private final String id;

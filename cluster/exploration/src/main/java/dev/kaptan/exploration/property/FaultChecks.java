@@ -55,21 +55,25 @@ final class FaultChecks {
                 .toList();
     }
 
-    /** The older state is one that the user has taken back: a deletion, or an edit. */
+    /** The older state is one that the user has taken back or replaced: a deletion, or an edit. */
     private static List<Injection> olderStates(Scenarios scenarios) {
         if (Stream.of(scenarios.judge.reference(scenarios.start), scenarios.firstRun)
                 .noneMatch(run -> run.trace().points().contains(Fault.OLDER_STATE))) {
             return List.of();
         }
         var takenBack = new ArrayList<Scenario>();
-        if (EditChecks.recreate(scenarios) instanceof Outcome.Passed) {
-            takenBack.add(scenarios.recreate());
-        }
+        EditChecks.recreate(scenarios); // its first run waits for the state of the first creation
+        takenBack.add(scenarios.recreate());
         scenarios
                 .levelTriggeredEdit()
                 .filter(edit -> EditChecks.revert(scenarios, edit) instanceof Outcome.Passed)
                 .ifPresent(edit -> takenBack.add(scenarios.reverted(edit)));
+        scenarios.subject.chosenEdits.stream()
+                .skip(1)
+                .map(scenarios::edited)
+                .forEach(takenBack::add);
         return takenBack.stream()
+                .filter(each -> scenarios.judge.reference(each).failure() == null)
                 .map(each -> each.then("restart-after-" + each.name(), new Step.Restart()))
                 .map(each -> new Injection(each, Fault.OLDER_STATE, each))
                 .toList();

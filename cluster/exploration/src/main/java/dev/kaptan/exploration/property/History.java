@@ -17,6 +17,9 @@ final class History {
     private static final Pattern CONDITION_DETAIL =
             Pattern.compile(".*onditions\\[[^]]*]\\.(?!status$).*");
 
+    private static final Pattern CHANGE_MARK =
+            Pattern.compile("\"((\\w+[:-])?\\p{XDigit}{8,}|<time>|<uid>)\"");
+
     private History() {}
 
     /** Returns the goal of ending as a scenario does, on another way. */
@@ -30,11 +33,16 @@ final class History {
                 .only(History::isRelevant);
     }
 
-    /** Operators hash their inputs to detect changes, and may include the generation or the UID. */
+    /**
+     * Operators hash their inputs to detect changes, and may include the generation or the UID.
+     * Some add the hash, or the time, only with the first change, to have Pods replaced.
+     */
     private static boolean isHashInMetadata(Difference difference) {
         return difference instanceof Difference.Field field
                 && field.path().matches(".*metadata\\.(labels|annotations)\\..*")
-                && field.isOfHashes();
+                && (field.isOfHashes()
+                        || (field.expected() == null
+                                && CHANGE_MARK.matcher(String.valueOf(field.actual())).matches()));
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The questions that an exploration asks the judge. All methods are pure. */
+/** The queries that an exploration makes of the judge. All methods are pure. */
 public record PropertyRules(Subject subject) {
     /** The heading of the notes about what was left out. */
     public static final String NOT_CHECKED = "Not checked";

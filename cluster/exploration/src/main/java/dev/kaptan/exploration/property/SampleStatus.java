@@ -9,6 +9,7 @@ import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
 
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,13 +95,40 @@ final class SampleStatus {
                         .map(TimelineEntry::action);
         var unreachable =
                 Stream.concat(streams, failedConnections(subject, run))
-                        .limit(1)
                         .map(each ->
-                                shortened("The operator cannot reach its simulated Pods: " + each));
+                                "The operator cannot reach its simulated Pods (explore has --engine"
+                                        + " embedded): "
+                                        + each);
+        // Real Pods refuse connections until they are ready, so errors about that mean nothing.
         return Stream.concat(
-                        unreachable,
+                        (subject.hasRealPods ? unreadyPods(run.state()) : unreachable)
+                                .limit(1)
+                                .map(SampleStatus::shortened),
                         samples(subject, run.state()).flatMap(SampleStatus::unfinished))
                 .toList();
+    }
+
+    /** The operator's own Pod has a scheduling gate. */
+    private static Stream<String> unreadyPods(FinalState state) {
+        return state.all()
+                .filter(each ->
+                        each.kind().equals("Pod")
+                                && !each.object().path("spec").has("schedulingGates")
+                                && !Json.text(each.object(), "status", "phase").equals("Succeeded")
+                                && !"\"True\""
+                                        .equals(
+                                                each.fields()
+                                                        .get("status.conditions[Ready].status")))
+                .map(each ->
+                        "%s is not ready: %s"
+                                .formatted(
+                                        each.name(),
+                                        String.join(
+                                                ", ",
+                                                new LinkedHashSet<>(
+                                                        each.object()
+                                                                .path("status")
+                                                                .findValuesAsString("reason")))));
     }
 
     private static Stream<String> failedConnections(Subject subject, RunResult run) {

@@ -21,6 +21,7 @@ public final class Subject {
 
     final OperatorManifests manifests;
     final boolean hasTest;
+    final boolean hasRealPods;
     final CheckSelection selection;
     final List<Edit> chosenEdits = new ArrayList<>();
     final List<Edit> generatedEdits;
@@ -31,7 +32,11 @@ public final class Subject {
      * @param hasTest whether the user's test replaces the generated scenarios
      * @throws IllegalArgumentException if there is nothing to explore
      */
-    public Subject(OperatorManifests manifests, boolean hasTest, CheckSelection selection) {
+    public Subject(
+            OperatorManifests manifests,
+            boolean hasTest,
+            boolean hasRealPods,
+            CheckSelection selection) {
         if (manifests.samples().isEmpty() && !hasTest) {
             throw new IllegalArgumentException(
                     "there is nothing to explore: give samples (--apply) or a test (--test)");
@@ -43,6 +48,7 @@ public final class Subject {
         }
         this.manifests = manifests;
         this.hasTest = hasTest;
+        this.hasRealPods = hasRealPods;
         this.selection = selection;
         manifests.sequence().forEach(this::choose);
         var generators =

@@ -1,4 +1,4 @@
-/** The properties of a correct operator, as pure questions to the judge. */
+/** The properties of a correct operator, as pure queries to the judge. */
 @NullMarked
 package dev.kaptan.exploration.property;
 

@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Performs the runs that the judge needs for a question. Questions may be asked concurrently, and
- * share their runs. Thread-safe.
+ * Performs the runs that the judge needs for a query. Queries may be made concurrently, and share
+ * their runs. Thread-safe.
  */
 public final class Explorer {
     private final Function<RunPlan, RunResult> runner;
@@ -56,17 +57,17 @@ public final class Explorer {
     }
 
     /**
-     * Returns the answer to a question, after the runs that it needs.
+     * Returns the result of a query, after the runs that it needs.
      *
      * @param check the ID of the check or property that asks
      * @throws CancellationException if it needs a run after {@link #stop}, or the thread is
      *     interrupted
      */
-    public <T> T decide(String check, Function<Judge, T> question) {
+    public <T> T decide(String check, Function<Judge, T> query) {
         while (true) {
             FutureTask<?> run;
             synchronized (this) {
-                switch (Judge.decide(evidence, question)) {
+                switch (Judge.decide(evidence, query)) {
                     case Decision.Decided<T> decided -> {
                         return decided.value();
                     }
@@ -74,13 +75,13 @@ public final class Explorer {
                 }
             }
             run.run(); // has no effect if another thread has begun it
-            await(run);
+            resultOf(run);
         }
     }
 
-    /** Returns the answer to a question if it needs no further run. */
-    public synchronized <T> Optional<T> peek(Function<Judge, T> question) {
-        return Judge.decide(evidence, question) instanceof Decision.Decided<T> decided
+    /** Returns the result of a query if it needs no further run. */
+    public synchronized <T> Optional<T> peek(Function<Judge, T> query) {
+        return Judge.decide(evidence, query) instanceof Decision.Decided<T> decided
                 ? Optional.of(decided.value())
                 : Optional.empty();
     }
@@ -119,9 +120,14 @@ public final class Explorer {
         }
     }
 
-    private static void await(FutureTask<?> run) {
+    /**
+     * Waits for a task, and returns its result or throws what it has thrown.
+     *
+     * @throws CancellationException if the thread is interrupted
+     */
+    public static <T> T resultOf(Future<T> task) {
         try {
-            run.get();
+            return task.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw cancellation();

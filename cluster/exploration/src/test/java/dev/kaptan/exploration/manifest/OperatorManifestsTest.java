@@ -139,6 +139,33 @@ class OperatorManifestsTest {
     }
 
     @Test
+    void theAccountsOfItsPodsExistWithTheirBindings() throws IOException {
+        write(
+                "rbac/worker.yaml",
+                """
+                {apiVersion: v1, kind: ServiceAccount, metadata: {name: worker, namespace: system}}
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: worker}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cache-editor-role}
+                subjects: [{kind: ServiceAccount, name: worker, namespace: system}]
+                """);
+
+        var manifests = read("crd");
+
+        assertThat(manifests.setup())
+                .map(each -> each.namespace() + "/" + each.name())
+                .contains("explore/worker");
+        assertThat(manifests.roles().objects())
+                .filteredOn(each -> each.name().equals("worker"))
+                .singleElement()
+                .extracting(each -> each.object().at("/subjects/0/namespace").asString())
+                .isEqualTo("explore");
+        assertThat(manifests.roles().rules()).flatMap(PolicyRule::verbs).containsExactly("list");
+    }
+
+    @Test
     void admissionAndConversionWebhooksPointAtTheOperator() throws IOException {
         var keys = CertificateAuthority.signingKey();
         var authority = PemEncoder.of(X509Certificates.selfSigned("ca", keys, Instant.now()));

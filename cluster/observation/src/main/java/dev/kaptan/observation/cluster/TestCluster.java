@@ -18,6 +18,7 @@ import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
+import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.observation.timeline.RecordingStore;
 import dev.kaptan.observation.timeline.Timeline;
@@ -61,6 +62,7 @@ public final class TestCluster implements AutoCloseable {
     private final InMemoryBackend backend;
     private final KaptanCluster cluster;
     private final CrdCache crds;
+    private final @Nullable RealNodes realNodes;
     private volatile boolean startsOnDemand;
 
     /** Completes when the components have done their initial work; null until they are needed. */
@@ -79,8 +81,16 @@ public final class TestCluster implements AutoCloseable {
         this(settings, builder, PodScript.NONE, Clock.systemUTC());
     }
 
+    /** Like the first constructor, for a builder without nodes. */
+    public TestCluster(
+            Function<Clock, InMemoryServerSettings> settings,
+            ClusterBuilder builder,
+            RealNodes nodes) {
+        this(settings, builder, PodScript.NONE, Clock.systemUTC(), nodes);
+    }
+
     /**
-     * Like the other constructor, with a script for the containers of the simulated nodes, and the
+     * Like the first constructor, with a script for the containers of the simulated nodes, and the
      * clock that the cluster follows.
      */
     public TestCluster(
@@ -88,6 +98,16 @@ public final class TestCluster implements AutoCloseable {
             ClusterBuilder builder,
             PodScript script,
             Clock base) {
+        this(settings, builder, script, base, null);
+    }
+
+    private TestCluster(
+            Function<Clock, InMemoryServerSettings> settings,
+            ClusterBuilder builder,
+            PodScript script,
+            Clock base,
+            @Nullable RealNodes realNodes) {
+        this.realNodes = realNodes;
         this.script = script;
         clock = new AdvanceableClock(base);
         timeline = new Timeline(clock);
@@ -119,6 +139,11 @@ public final class TestCluster implements AutoCloseable {
         @Override
         public RequestDecorator decorator(String component) {
             return gateway.decorator(Caller.administrator(component, Caller.Role.COMPONENT));
+        }
+
+        @Override
+        public @Nullable RealNodes realNodes() {
+            return realNodes;
         }
 
         @Override
@@ -182,6 +207,16 @@ public final class TestCluster implements AutoCloseable {
         script = change.apply(script);
     }
 
+    /** Returns whether Pods run in containers. */
+    public boolean hasRealNodes() {
+        return realNodes != null;
+    }
+
+    /** Starts the components if necessary, and waits until they have done their initial work. */
+    public void awaitComponents() {
+        startComponents().join();
+    }
+
     /** Returns whether the components have been needed so far. */
     public boolean hasComponents() {
         return components != null;
@@ -189,7 +224,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Returns the nodes, and starts the components if necessary. */
     public SimulatedNodes nodes() {
-        startComponents().join();
+        awaitComponents();
         return backend.nodes();
     }
 

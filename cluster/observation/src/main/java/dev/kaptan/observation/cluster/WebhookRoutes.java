@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class WebhookRoutes {
 
     private final Map<String, URI> routes = new ConcurrentHashMap<>();
+    private final Map<String, String> authorities = new ConcurrentHashMap<>();
 
     /** Adds a route, and returns the action that removes it. */
     public Runnable add(String namespace, String service, URI target) {
@@ -26,6 +27,15 @@ public final class WebhookRoutes {
         return () -> routes.remove(key, origin);
     }
 
+    /**
+     * Verifies the server at a URL with a CA, whatever {@code caBundle} its webhooks have.
+     *
+     * @param origin the scheme, the host and the port
+     */
+    public void trust(String origin, String authorityPem) {
+        authorities.put(origin, authorityPem);
+    }
+
     /** Returns a caller that follows these routes. */
     WebhookCaller over(WebhookCaller client) {
         return new WebhookCaller() {
@@ -36,7 +46,15 @@ public final class WebhookRoutes {
 
             @Override
             public byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout) {
-                return client.post(endpoint, json, timeout);
+                var uri = endpoint.uri();
+                var authority =
+                        authorities.getOrDefault(
+                                uri.getScheme() + "://" + uri.getRawAuthority(),
+                                endpoint.caBundle());
+                return client.post(
+                        new WebhookEndpoint(uri, endpoint.serverName(), authority, endpoint.url()),
+                        json,
+                        timeout);
             }
         };
     }

@@ -111,7 +111,7 @@ public record ServiceNetwork(IpPrefix services, ClusterIpFamily family) {
     }
 
     /** Returns the cluster IP of the Service {@code kube-system/kube-dns}. */
-    String dnsIp() {
+    public String dnsIp() {
         return primaryIp(DNS_OFFSET);
     }
 

@@ -335,10 +335,10 @@ public final class ClusterProcess {
             new ClusterRootKeys(options.dataDirectory())
                     .expiryWarnings(Instant.now())
                     .forEach(LOG::warn);
-            if (pki.isCurrent(subjects())) {
+            if (pki.isCurrent(subjects(options))) {
                 return false;
             }
-            pki.ensure(subjects());
+            pki.ensure(subjects(options));
             LOG.info("Certificates renewed, restarting the services");
             return true;
         } catch (IOException e) {
@@ -392,7 +392,7 @@ public final class ClusterProcess {
     private ClusterPki certificates(DataDirectory directory) throws IOException {
         requireSharedKeys();
         var pki = new ClusterPki(directory.path(), Clock.systemUTC());
-        pki.ensure(subjects());
+        pki.ensure(subjects(options));
         return pki;
     }
 
@@ -403,7 +403,7 @@ public final class ClusterProcess {
         }
     }
 
-    private CertificateSubjects subjects() {
+    static CertificateSubjects subjects(ClusterOptions options) {
         return new CertificateSubjects(
                 options.server(),
                 options.internalServer(),
@@ -411,10 +411,10 @@ public final class ClusterProcess {
                         .distinct()
                         .toList(),
                 options.services().apiIp(),
-                nodes());
+                nodes(options));
     }
 
-    private List<CertificateSubjects.Node> nodes() {
+    private static List<CertificateSubjects.Node> nodes(ClusterOptions options) {
         return IntStream.range(0, options.nodes())
                 .mapToObj(i ->
                         new CertificateSubjects.Node(

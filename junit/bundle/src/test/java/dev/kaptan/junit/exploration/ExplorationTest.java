@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -142,6 +144,63 @@ class ExplorationTest {
                 operator.setStatus(greeting, status.get());
             }
         });
+    }
+
+    @Test
+    @Tag("extended")
+    void anOutcomeThatVariesIsReportedUnlessTheFieldIsIgnored() {
+        var runs = new AtomicInteger();
+        var exploration =
+                writingOnce(() -> runs.get() % 2 == 0 ? "lost" : "done")
+                        .beforeEachRun(cluster -> runs.incrementAndGet())
+                        .timeout(SHORT)
+                        .budget(1);
+
+        assertThat(explore(exploration).values())
+                .anyMatch(each -> each.contains("status.text: expected"));
+        assertThat(explore(exploration.ignoring("Greeting", "status")))
+                .containsEntry("deterministic:all-runs", Explorations.PASSED);
+    }
+
+    @Test
+    @Tag("extended")
+    void anOperatorThatNeverSettlesIsShownWithItsWrites() {
+        var counter = new AtomicInteger();
+        var exploration =
+                Explorations.of((operator, greeting) ->
+                        operator.setStatus(greeting, "attempt " + counter.incrementAndGet()));
+
+        assertThat(
+                        String.join(
+                                "\n",
+                                explore(
+                                                exploration
+                                                        .quietPeriod(Duration.ofMillis(400))
+                                                        .timeout(SHORT))
+                                        .values()))
+                .contains("The operator does not settle within")
+                .containsPattern(
+                        "\\d+ times operator: patch status Greeting default/ada \\[status.text]");
+    }
+
+    @Test
+    @Tag("extended")
+    void aWriteThatTheFirstRunMissedGetsItsFaults() {
+        var runs = new AtomicInteger();
+        var exploration =
+                Explorations.of(
+                                (operator, greeting) -> {
+                                    operator.setStatus(greeting, "done");
+                                    if (runs.get() <= 2) { // the first only starts the operator
+                                        Thread.sleep(Duration.ofMinutes(1));
+                                    }
+                                    operator.ensure("ada");
+                                })
+                        .beforeEachRun(cluster -> runs.incrementAndGet())
+                        .timeout(SHORT);
+
+        assertThat(explore(exploration))
+                .containsKey(FAULTS + "restart-before:create:configmaps:ada:1");
     }
 
     @Test

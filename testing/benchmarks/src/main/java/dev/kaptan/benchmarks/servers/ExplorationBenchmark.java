@@ -126,7 +126,8 @@ public final class ExplorationBenchmark implements Benchmark {
     private static double clusterSeconds(OperatorManifests manifests) {
         long start = System.nanoTime();
         try (var cluster =
-                new OperatorExploration.ClusterOptions(KubernetesRelease.DEFAULT, 1, List.of())
+                new OperatorExploration.ClusterOptions(
+                                KubernetesRelease.DEFAULT, 1, List.of(), null)
                         .start(PORT)) {
             cluster.enableComponents();
             new OperatorInstaller(manifests, "", "").install(cluster);

@@ -113,7 +113,7 @@ public final class InMemoryApiServer implements AutoCloseable {
         return new ApiServerConfig(
                 new ApiServerConfig.Storage(store, ValueTransformer.PLAIN),
                 new ApiServerConfig.Network(
-                        settings.serviceCidr(), "127.0.0.1", settings.port(), false),
+                        settings.serviceCidr(), settings.address(), settings.port(), true),
                 ApiServerConfig.Security.of(keys),
                 new ApiServerConfig.Backends(
                         webhooks,

@@ -15,6 +15,7 @@ import java.time.Clock;
 /**
  * The settings of an {@link InMemoryApiServer}.
  *
+ * @param address the endpoint of the {@code kubernetes} Service, on this host
  * @param port the port that the {@code kubernetes} Service advertises
  * @param rbac whether to enforce RBAC; otherwise every user is an administrator
  * @param serviceAccounts the token keys; null to generate them
@@ -22,6 +23,7 @@ import java.time.Clock;
  */
 public record InMemoryServerSettings(
         Clock clock,
+        String address,
         int port,
         boolean rbac,
         String serviceCidr,
@@ -38,6 +40,7 @@ public record InMemoryServerSettings(
     public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
         return new InMemoryServerSettings(
                 clock,
+                "127.0.0.1",
                 port,
                 rbac,
                 SERVICE_RANGE,
@@ -58,6 +61,7 @@ public record InMemoryServerSettings(
     public InMemoryServerSettings with(ServedApis other) {
         return new InMemoryServerSettings(
                 clock,
+                address,
                 port,
                 rbac,
                 serviceCidr,
@@ -78,9 +82,26 @@ public record InMemoryServerSettings(
     public InMemoryServerSettings withServiceCidr(String other) {
         return new InMemoryServerSettings(
                 clock,
+                address,
                 port,
                 rbac,
                 other,
+                admission,
+                serviceAccounts,
+                apis,
+                plugins,
+                auditor,
+                extensions);
+    }
+
+    /** Returns these settings with another endpoint of the {@code kubernetes} Service. */
+    public InMemoryServerSettings advertising(String otherAddress, int otherPort) {
+        return new InMemoryServerSettings(
+                clock,
+                otherAddress,
+                otherPort,
+                rbac,
+                serviceCidr,
                 admission,
                 serviceAccounts,
                 apis,
@@ -93,6 +114,7 @@ public record InMemoryServerSettings(
     public InMemoryServerSettings with(ServiceAccountKeys other) {
         return new InMemoryServerSettings(
                 clock,
+                address,
                 port,
                 rbac,
                 serviceCidr,
@@ -108,6 +130,7 @@ public record InMemoryServerSettings(
     public InMemoryServerSettings with(Plugins other) {
         return new InMemoryServerSettings(
                 clock,
+                address,
                 port,
                 rbac,
                 serviceCidr,
