@@ -70,7 +70,9 @@ public final class SimulatedNodesComponent implements Component {
         nodes.register(true);
         if (script != null) {
             nodes.runPods();
+            nodes.adoptDescribedNodes();
         }
+
         informers.start();
         running = nodes;
         return connection.status(NAME, informers, nodes::isIdle);
@@ -83,6 +85,7 @@ public final class SimulatedNodesComponent implements Component {
             var info = node.getStatus() == null ? null : node.getStatus().getNodeInfo();
             if (name.matches("node-\\d+")
                     && !names.contains(name)
+                    && !node.getMetadata().getLabels().containsKey(SimulatedNodes.LABEL)
                     && info != null
                     && String.valueOf(info.getContainerRuntimeVersion()).startsWith("simulated:")) {
                 client.resource(node).delete();

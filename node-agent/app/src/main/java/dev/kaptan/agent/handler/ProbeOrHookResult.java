@@ -34,7 +34,7 @@ public record ProbeOrHookResult(Outcome outcome, String message) {
         return new ProbeOrHookResult(Outcome.SUCCESS, message);
     }
 
-    static ProbeOrHookResult failure(String message) {
+    public static ProbeOrHookResult failure(String message) {
         return new ProbeOrHookResult(Outcome.FAILURE, message);
     }
 

@@ -33,8 +33,12 @@ public record ProbeOrHookTarget(
         return address;
     }
 
-    /** Resolves a port number or a named container port. */
-    int port(IntOrString port) {
+    /**
+     * Resolves a port number or a named container port.
+     *
+     * @throws IllegalArgumentException if the container has no port of that name
+     */
+    public int port(IntOrString port) {
         if (port.getIntVal() != null) {
             return port.getIntVal();
         }

@@ -64,6 +64,30 @@ public final class SimulatedNodeReporter {
         }
     }
 
+    /** Reports an existing Node as Ready, and adds the labels and resources that it lacks. */
+    public void adopt(Node described) {
+        var node = factory.initialNode(observed, clock.instant());
+        node.getMetadata().getLabels().putAll(described.getMetadata().getLabels());
+        var status = node.getStatus();
+        if (described.getStatus() != null) {
+            status.getCapacity().putAll(described.getStatus().getCapacity());
+            status.getAllocatable().putAll(described.getStatus().getCapacity());
+            status.getAllocatable().putAll(described.getStatus().getAllocatable());
+        }
+        var patch =
+                client.getKubernetesSerialization()
+                        .asJson(
+                                Map.of(
+                                        "metadata",
+                                        Map.of("labels", node.getMetadata().getLabels()),
+                                        "status",
+                                        status));
+        client.nodes()
+                .withName(name)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
+
     public void sendHeartbeat(Node node) {
         lease.sendHeartbeat(node);
     }

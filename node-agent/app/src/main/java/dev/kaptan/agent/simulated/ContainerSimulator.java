@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 
 /**
  * Derives the processes, probes and hooks of one node's containers from a script. Probes and hooks
- * take no time and ignore their delays, so that tests do not wait for them.
+ * take no time and ignore their delays, so that tests do not wait for them. No script overrides the
+ * {@code SpecFailures}.
  */
 public record ContainerSimulator(PodSource pods, PodScript script)
         implements ContainerScript, Prober, HookRunner {
@@ -45,8 +46,16 @@ public record ContainerSimulator(PodSource pods, PodScript script)
 
     @Override
     public SimulatedBehavior behavior(ContainerSpec spec) {
-        var scripted = scripted(spec.pod().uid(), spec.name());
-        return scripted == null ? SimulatedBehavior.runsForever() : scripted.process();
+        var pod = pods.pod(spec.pod().uid());
+        var container = pod == null ? null : PodContainer.named(pod, spec.name());
+        if (pod == null || container == null) {
+            return SimulatedBehavior.runsForever();
+        }
+        var failure =
+                SpecFailures.startFailure(pod, container, spec.resources().memoryLimitBytes());
+        return failure == null
+                ? script.of(pod, container).process()
+                : SimulatedBehavior.failsToStart(failure);
     }
 
     @Override
@@ -60,8 +69,16 @@ public record ContainerSimulator(PodSource pods, PodScript script)
     }
 
     private ProbeResults health(Container container) {
-        var scripted = scripted(container.pod().uid(), container.name());
-        boolean ready = scripted != null && scripted.ready();
+        var pod = pods.pod(container.pod().uid());
+        var own = pod == null ? null : PodContainer.named(pod, container.name());
+        if (own != null && SpecFailures.lacksPort(own, own.spec().getStartupProbe())) {
+            return ProbeResults.UNPROBED;
+        }
+        boolean ready =
+                pod != null
+                        && own != null
+                        && script.of(pod, own).ready()
+                        && !SpecFailures.lacksPort(own, own.spec().getReadinessProbe());
         return new ProbeResults(
                 ProbeResult.SUCCESS,
                 ProbeResult.SUCCESS,
@@ -80,6 +97,13 @@ public record ContainerSimulator(PodSource pods, PodScript script)
     @Override
     public ProbeOrHookResult run(
             LifecycleHandler hook, ProbeOrHookTarget target, Duration timeout) {
-        return ProbeOrHookResult.success("");
+        if (hook.getTcpSocket() != null) {
+            return ProbeOrHookResult.failure("invalid handler: tcpSocket");
+        }
+        var error =
+                hook.getHttpGet() == null
+                        ? null
+                        : SpecFailures.portError(target.container(), hook.getHttpGet().getPort());
+        return error == null ? ProbeOrHookResult.success("") : ProbeOrHookResult.failure(error);
     }
 }

@@ -68,6 +68,10 @@ final class SimulatedNode implements NodeSource {
         reporter.register(withPodCidr ? podCidrs : List.of());
     }
 
+    void adopt(Node described) {
+        reporter.adopt(described);
+    }
+
     void sendHeartbeat() {
         var node = cached();
         if (node != null) {

@@ -17,10 +17,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -35,13 +37,24 @@ public final class SimulatedNodes implements AutoCloseable {
 
     public static final int MAX_NODES = 1024;
 
+    /**
+     * With the value {@code true}, this label asks for a Node to be simulated as it is described.
+     */
+    public static final String LABEL = "kaptan.dev/simulated";
+
     /** The resources that a Pod may have to wait for. */
     private static final List<String> REFERENCED =
             List.of("configmaps", "secrets", "persistentvolumeclaims");
 
     private final SharedInformers informers;
     private final Store<Pod> pods;
-    private final Map<String, SimulatedNode> nodes = new LinkedHashMap<>();
+    private final Map<String, SimulatedNode> nodes = new ConcurrentSkipListMap<>();
+
+    /** The UIDs of the adopted Nodes, by name. */
+    private final Map<String, String> described = new ConcurrentHashMap<>();
+
+    private final ClusterIpFamily family;
+    private final SimulationContext context;
 
     /**
      * Creates the nodes without any request. The caller starts the informers.
@@ -60,6 +73,8 @@ public final class SimulatedNodes implements AutoCloseable {
                     "at most 1024 nodes can be simulated, not " + names.size());
         }
         this.informers = informers;
+        this.family = family;
+        this.context = context;
         pods =
                 informers
                         .of(Pod.class)
@@ -101,8 +116,64 @@ public final class SimulatedNodes implements AutoCloseable {
         }
     }
 
+    /** Also simulates each Node that has the {@link #LABEL}, once it has a Pod CIDR (ADR 126). */
+    public void adoptDescribedNodes() {
+        // The timer's thread may block on requests, and keeps the changes in order.
+        informers
+                .of(Node.class)
+                .handle(
+                        InformerEventHandler.onAny(node -> {
+                            var name = node.getMetadata().getName();
+                            if (isDescribed(node) || described.containsKey(name)) {
+                                context.timers().after(Duration.ZERO, () -> syncDescribed(name));
+                            }
+                        }));
+    }
+
+    private static boolean isDescribed(Node node) {
+        return "true".equals(node.getMetadata().getLabels().get(LABEL))
+                && node.getSpec() != null
+                && !node.getSpec().getPodCIDRs().isEmpty();
+    }
+
+    private void syncDescribed(String name) {
+        var objects = informers.of(Node.class).store();
+        var object = objects.get(null, name);
+        var known = nodes.get(name);
+        if (known != null
+                && described.containsKey(name)
+                && (object == null || !object.getMetadata().getUid().equals(described.get(name)))) {
+            described.remove(name);
+            nodes.remove(name);
+            known.stop();
+        }
+        if (object != null
+                && isDescribed(object)
+                && !nodes.containsKey(name)
+                && nodes.size() < MAX_NODES) {
+            var node =
+                    new SimulatedNode(
+                            name,
+                            Map.of(),
+                            object.getSpec().getPodCIDRs(),
+                            family,
+                            objects,
+                            pods,
+                            context);
+            node.adopt(object);
+            described.put(name, object.getMetadata().getUid());
+            nodes.put(name, node);
+            pods.byIndex(CacheIndex.NODE, name).forEach(this::onPodChange);
+        }
+    }
+
+    private @Nullable SimulatedNode nodeOf(Pod pod) {
+        var name = pod.getSpec().getNodeName();
+        return name == null ? null : nodes.get(name);
+    }
+
     private void onPodChange(Pod pod) {
-        var node = nodes.get(pod.getSpec().getNodeName());
+        var node = nodeOf(pod);
         if (node != null) {
             node.kubelet().wake(PodAccessors.uid(pod));
         }
@@ -120,7 +191,7 @@ public final class SimulatedNodes implements AutoCloseable {
 
     /** Returns the kubelet that runs a Pod, or null if there is none. */
     public @Nullable SimulatedKubelet kubeletOf(Pod pod) {
-        var node = nodes.get(pod.getSpec().getNodeName());
+        var node = nodeOf(pod);
         return node == null ? null : node.existingKubelet();
     }
 

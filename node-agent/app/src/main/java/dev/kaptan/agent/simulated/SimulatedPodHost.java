@@ -12,6 +12,7 @@ import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.volume.CertificateProjector;
+import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.VolumeOperationListener;
 import dev.kaptan.agent.volume.VolumeReferenceChecker;
 import dev.kaptan.agent.worker.PodHost;
@@ -162,11 +163,23 @@ public final class SimulatedPodHost implements PodHost {
     @Override
     public List<Mount> mounts(
             Pod pod, PodContainer container, int attempt, Map<String, String> env) {
+        boolean complete =
+                container.spec().getEnv().stream()
+                        .noneMatch(each ->
+                                each.getValueFrom() != null
+                                        && each.getValueFrom().getFileKeyRef() != null);
+        if (complete) { // env files are not read
+            container
+                    .spec()
+                    .getVolumeMounts()
+                    .forEach(mount -> ContainerMountResolver.subPath(mount, env));
+        }
         return List.of();
     }
 
     @Override
     public @Nullable String readEnvFile(Pod pod, FileKeySelector selector) {
+        VolumeReferenceChecker.envFileVolume(pod, selector.getVolumeName());
         return null;
     }
 

@@ -130,7 +130,12 @@ public final class ContainerMountResolver {
                 .orElseThrow(() -> PodConfigException.of("volume \"" + name + "\" not found"));
     }
 
-    private static String subPath(VolumeMount mount, Map<String, String> env) {
+    /**
+     * Returns a mount's path within its volume; empty for the root.
+     *
+     * @throws PodConfigException if a variable is empty, or the path leaves the volume
+     */
+    public static String subPath(VolumeMount mount, Map<String, String> env) {
         var expression = mount.getSubPathExpr();
         var path =
                 expression == null || expression.isEmpty()

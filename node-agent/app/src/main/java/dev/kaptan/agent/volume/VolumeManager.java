@@ -218,14 +218,7 @@ public final class VolumeManager {
      * @throws PodConfigException if the file cannot be read safely
      */
     public String readFile(Pod pod, String volumeName, String file) {
-        var volume =
-                PodAccessors.usedVolumes(pod).stream()
-                        .filter(each -> each.getName().equals(volumeName))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                PodConfigException.of(
-                                        "cannot find the volume \"%s\" referenced by FileKeyRef"
-                                                .formatted(volumeName)));
+        var volume = VolumeReferenceChecker.envFileVolume(pod, volumeName);
         try {
             return VolumeFileReader.read(path(pod, volume), file);
         } catch (NoSuchFileException absent) {

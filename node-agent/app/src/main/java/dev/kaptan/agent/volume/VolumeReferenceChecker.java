@@ -3,6 +3,7 @@ package dev.kaptan.agent.volume;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.volume.ConfigMapAndSecretProjector.KeySelection;
 import dev.kaptan.client.volume.PodVolumeClaims;
 
@@ -42,6 +43,21 @@ public record VolumeReferenceChecker(
                                 : VolumeException.unresolved(volume.getName(), e);
                     }
                 });
+    }
+
+    /**
+     * Returns the volume of a {@code fileKeyRef}.
+     *
+     * @throws PodConfigException if no container mounts it
+     */
+    public static Volume envFileVolume(Pod pod, String name) {
+        return PodAccessors.usedVolumes(pod).stream()
+                .filter(each -> each.getName().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        PodConfigException.of(
+                                "cannot find the volume \"%s\" referenced by FileKeyRef"
+                                        .formatted(name)));
     }
 
     private void check(Pod pod, Volume volume) {
