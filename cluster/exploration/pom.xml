@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-exploration</artifactId>
   <name>Kaptan :: exploration</name>
-  <description>Finds bugs in operators: scenarios, faults, a judge of their runs, and reports</description>
+  <description>Finds bugs in operators and upgrades: scenarios, faults, judges of their runs, and reports</description>
 
   <properties>
     <!-- kaptan-junit loads this module in Java 21 projects. -->

@@ -362,7 +362,7 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     /** Replaces half a surrogate pair, in which a shortened value may end. */
-    private static void write(Path file, String text) throws IOException {
+    static void write(Path file, String text) throws IOException {
         DurableFiles.write(
                 file,
                 new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8),
@@ -377,11 +377,7 @@ final class ExploreCommand implements Callable<Integer> {
                     "--update-baseline needs --baseline FILE, and all checks: leave out --replay,"
                             + " --only and --time");
         }
-        if (!inPod && Files.isReadable(POD_TOKEN)) {
-            throw new IllegalArgumentException(
-                    "the operator could reach the cluster that runs this Pod; set"
-                            + " automountServiceAccountToken: false, or pass --in-pod");
-        }
+        requireNoPodToken(inPod);
         var properties = CheckSelection.properties(only, skipped, test != null, !rbac.isEmpty());
         // A test may use a database or a port of this host.
         int defaultJobs =
@@ -412,6 +408,18 @@ final class ExploreCommand implements Callable<Integer> {
                         budget,
                         edits,
                         time == null ? null : GoDuration.parseNonNegative(time)));
+    }
+
+    /**
+     * Refuses to run an operator that could find the credentials of this Pod, unless the user
+     * allows it.
+     */
+    static void requireNoPodToken(boolean allowed) {
+        if (!allowed && Files.isReadable(POD_TOKEN)) {
+            throw new IllegalArgumentException(
+                    "the operator could reach the cluster that runs this Pod; set"
+                            + " automountServiceAccountToken: false, or pass --in-pod");
+        }
     }
 
     private OperatorManifests manifests() throws IOException {

@@ -88,7 +88,11 @@ public final class KaptanCommand implements Runnable {
                             JoinCommand.class,
                             SecretsCommand.class,
                             CertificatesCommand.class),
-                    new Group("Test an operator", ExploreCommand.class, EnvtestCommand.class),
+                    new Group(
+                            "Test an upgrade or an operator",
+                            RehearseCommand.class,
+                            ExploreCommand.class,
+                            EnvtestCommand.class),
                     new Group(
                             "Other commands",
                             CompletionCommand.class,

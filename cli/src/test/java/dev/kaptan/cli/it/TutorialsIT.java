@@ -94,6 +94,22 @@ class TutorialsIT {
                         "Success");
     }
 
+    @Test
+    @Tag("extended")
+    void rehearseAnUpgrade() throws IOException {
+        assumeThat(ExternalTools.helmInstalled()).as("helm is installed").isTrue();
+        var helm = Path.of(ExternalTools.helm());
+        if (helm.isAbsolute()) {
+            Files.createSymbolicLink(home.resolve("bin/helm"), helm);
+        }
+
+        assertThat(follow("rehearse-an-upgrade.md"))
+                .containsSubsequence(
+                        "deleted PersistentVolumeClaim/data",
+                        "changed-secret Secret/login",
+                        "safe: no findings");
+    }
+
     private String follow(String tutorial) throws IOException {
         return run(scriptOf(tutorial));
     }

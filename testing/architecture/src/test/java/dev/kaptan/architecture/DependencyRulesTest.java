@@ -61,6 +61,7 @@ class DependencyRulesTest {
         "dev.kaptan.cluster..",
         "dev.kaptan.observation..",
         "dev.kaptan.exploration..",
+        "dev.kaptan.rehearsal..",
         "dev.kaptan.testcluster..",
         "dev.kaptan.junit.."
     };
@@ -109,6 +110,7 @@ class DependencyRulesTest {
                         resideInAnyPackage(
                                 "dev.kaptan.exploration.judge..",
                                 "dev.kaptan.exploration.property..",
+                                "dev.kaptan.rehearsal.judge..",
                                 "dev.kaptan.observation.settling..",
                                 "dev.kaptan.observation.state.."))
                 .should()
@@ -208,7 +210,8 @@ class DependencyRulesTest {
                                 "dev.kaptan.cli..",
                                 "dev.kaptan.standalone..",
                                 "dev.kaptan.observation..",
-                                "dev.kaptan.exploration.."))
+                                "dev.kaptan.exploration..",
+                                "dev.kaptan.rehearsal.."))
                 .should()
                 .dependOnClassesThat(
                         resideInAnyPackage("dev.kaptan.junit..", "dev.kaptan.testcluster.."))

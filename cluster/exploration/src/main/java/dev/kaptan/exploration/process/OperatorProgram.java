@@ -40,6 +40,13 @@ public record OperatorProgram(
         if (jobs < 1) {
             throw new IllegalArgumentException("--jobs must be at least 1");
         }
+        requireNoOwnKubeconfig(Stream.concat(command.stream(), Stream.ofNullable(test)).toList());
+    }
+
+    /**
+     * @throws IllegalArgumentException if a word of a command names the user's own kubeconfig
+     */
+    public static void requireNoOwnKubeconfig(List<String> words) {
         var own =
                 Stream.concat(
                                 Stream.of(
@@ -54,7 +61,7 @@ public record OperatorProgram(
                                                 + "/.kube/"))
                         .filter(each -> each.contains("/"))
                         .toList();
-        for (var word : Stream.concat(command.stream(), Stream.ofNullable(test)).toList()) {
+        for (var word : words) {
             if (own.stream().anyMatch(word::contains)) {
                 throw new IllegalArgumentException(
                         "'%s' names your own kubeconfig; write {kubeconfig} for that of the run"

@@ -32,6 +32,7 @@ final class Sandbox implements AutoCloseable {
     Sandbox() throws IOException {
         Files.createDirectories(mountPoint());
         Files.createDirectories(serviceAccount());
+        Files.createDirectories(temporary);
         Files.createDirectories(kubeconfig.getParent());
         var own = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
         if (Files.isDirectory(own) && Files.isReadable(own)) {

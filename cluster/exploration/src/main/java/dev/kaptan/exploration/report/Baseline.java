@@ -4,6 +4,7 @@ import dev.kaptan.exploration.property.Outcome;
 
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -41,11 +42,16 @@ public record Baseline(Set<String> keys) {
                 titles.putIfAbsent(keyOf(result, failed), failed.title());
             }
         }
+        return render("kaptan explore", titles);
+    }
+
+    /** Returns a file with the given keys, each after its title. */
+    public static String render(String command, SortedMap<String, String> titles) {
         return titles.entrySet().stream()
                 .map(each -> "\n# " + oneLine(each.getValue()) + "\n" + each.getKey() + "\n")
                 .collect(
                         Collectors.joining(
-                                "", "# The findings that kaptan explore accepts.\n", ""));
+                                "", "# The findings that " + command + " accepts.\n", ""));
     }
 
     private static String oneLine(String text) {

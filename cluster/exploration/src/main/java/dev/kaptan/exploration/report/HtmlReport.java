@@ -54,7 +54,8 @@ public final class HtmlReport {
         };
     }
 
-    private static String section(String heading, List<String> lines) {
+    /** Returns a collapsed block of lines, or nothing if there are none. */
+    public static String section(String heading, List<String> lines) {
         return lines.isEmpty()
                 ? ""
                 : "<details>"
@@ -63,7 +64,8 @@ public final class HtmlReport {
                         + "</details>";
     }
 
-    private static String element(String tag, String text) {
+    /** Returns an element with escaped text. */
+    public static String element(String tag, String text) {
         return "<%s>%s</%s>%n".formatted(tag, TimelineRenderer.escape(text), tag);
     }
 }

@@ -3,66 +3,101 @@ package dev.kaptan.exploration.report;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.observation.timeline.TimelineRenderer;
 
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** The checks in the format that CI systems read: a suite for each property. */
+/** Results in the format that CI systems read. */
 public final class JunitXmlReport {
+
+    /**
+     * One result.
+     *
+     * @param body the XML inside its element
+     */
+    public record TestCase(String name, Duration time, String body) {
+
+        public static TestCase passed(String name, Duration time) {
+            return new TestCase(name, time, "");
+        }
+
+        public static TestCase skipped(String name, Duration time, String reason) {
+            return new TestCase(name, time, "<skipped message=\"%s\"/>".formatted(escape(reason)));
+        }
+
+        public static TestCase failed(String name, Duration time, String title, String details) {
+            return new TestCase(
+                    name,
+                    time,
+                    "<failure message=\"%s\">%s</failure>"
+                            .formatted(escape(title), escape(details)));
+        }
+    }
 
     private JunitXmlReport() {}
 
+    /** Returns a suite for each property. */
     public static String render(ExplorationReport report) {
+        var suites = new LinkedHashMap<String, List<TestCase>>();
+        report.byProperty()
+                .forEach((property, results) ->
+                        suites.put(
+                                property.id(),
+                                results.stream().map(each -> testCase(report, each)).toList()));
+        return render("kaptan explore", suites);
+    }
+
+    /** Returns a document with the given suites, by their names. */
+    public static String render(String title, Map<String, List<TestCase>> suites) {
         var xml =
                 new StringBuilder(
-                        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-                                + "<testsuites name=\"kaptan explore\">\n");
-        report.byProperty()
-                .forEach((property, results) -> {
-                    var bodies = results.stream().map(each -> body(report, each)).toList();
-                    xml.append(
-                            String.format(
-                                    Locale.ROOT,
-                                    "  <testsuite name=\"%s\" tests=\"%d\" failures=\"%d\""
-                                            + " errors=\"0\" skipped=\"%d\">%n",
-                                    property.id(),
-                                    results.size(),
-                                    bodies.stream()
-                                            .filter(each -> each.startsWith("<failure"))
-                                            .count(),
-                                    bodies.stream()
-                                            .filter(each -> each.startsWith("<skipped"))
-                                            .count()));
-                    for (int i = 0; i < results.size(); i++) {
-                        xml.append(
-                                String.format(
-                                        Locale.ROOT,
-                                        "    <testcase classname=\"%s\" name=\"%s\""
-                                                + " time=\"%.3f\">%s</testcase>%n",
-                                        property.id(),
-                                        escape(results.get(i).id()),
-                                        results.get(i).time().toMillis() / 1000.0,
-                                        bodies.get(i)));
-                    }
-                    xml.append("  </testsuite>\n");
-                });
+                        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\""
+                                + escape(title)
+                                + "\">\n");
+        suites.forEach((suite, cases) -> {
+            xml.append(
+                    String.format(
+                            Locale.ROOT,
+                            "  <testsuite name=\"%s\" tests=\"%d\" failures=\"%d\" errors=\"0\""
+                                    + " skipped=\"%d\">%n",
+                            escape(suite),
+                            cases.size(),
+                            cases.stream()
+                                    .filter(each -> each.body().startsWith("<failure"))
+                                    .count(),
+                            cases.stream()
+                                    .filter(each -> each.body().startsWith("<skipped"))
+                                    .count()));
+            for (var each : cases) {
+                xml.append(
+                        String.format(
+                                Locale.ROOT,
+                                "    <testcase classname=\"%s\" name=\"%s\""
+                                        + " time=\"%.3f\">%s</testcase>%n",
+                                escape(suite),
+                                escape(each.name()),
+                                each.time().toMillis() / 1000.0,
+                                each.body()));
+            }
+            xml.append("  </testsuite>\n");
+        });
         return xml.append("</testsuites>\n").toString();
     }
 
-    private static String body(ExplorationReport report, CheckResult result) {
+    private static TestCase testCase(ExplorationReport report, CheckResult result) {
+        var name = result.id();
+        var time = result.time();
         return switch (result.outcome()) {
-            case Outcome.Passed passed -> "";
-            case Outcome.Skipped(var reason) -> skipped(reason);
-            case Outcome.Noted(var text) -> skipped(text);
+            case Outcome.Passed passed -> TestCase.passed(name, time);
+            case Outcome.Skipped(var reason) -> TestCase.skipped(name, time, reason);
+            case Outcome.Noted(var text) -> TestCase.skipped(name, time, text);
             case Outcome.Failed failed when report.baseline().accepts(result) ->
-                    skipped("the baseline accepts: " + failed.title());
+                    TestCase.skipped(name, time, "the baseline accepts: " + failed.title());
             case Outcome.Failed failed ->
-                    "<failure message=\"%s\">%s</failure>"
-                            .formatted(
-                                    escape(failed.title()), escape(report.details(result, failed)));
+                    TestCase.failed(name, time, failed.title(), report.details(result, failed));
         };
-    }
-
-    private static String skipped(String reason) {
-        return "<skipped message=\"%s\"/>".formatted(escape(reason));
     }
 
     private static String escape(String text) {

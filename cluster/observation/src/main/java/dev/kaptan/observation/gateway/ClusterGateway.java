@@ -207,7 +207,8 @@ public final class ClusterGateway {
                                 "POST", path, QueryParameters.NONE, "application/json", json)));
     }
 
-    private static JsonNode document(ApiResponse response) {
+    /** Returns the body of a response that is a JSON document. */
+    public static JsonNode document(ApiResponse response) {
         var body = new ByteArrayOutputStream();
         try {
             ((ApiResponse.Document) response).content().writeTo(body);

@@ -126,6 +126,22 @@ public record InMemoryServerSettings(
                 extensions);
     }
 
+    /** Returns these settings with another selection of admission plugins. */
+    public InMemoryServerSettings with(AdmissionConfig other) {
+        return new InMemoryServerSettings(
+                clock,
+                address,
+                port,
+                rbac,
+                serviceCidr,
+                other,
+                serviceAccounts,
+                apis,
+                plugins,
+                auditor,
+                extensions);
+    }
+
     /** Returns these settings with other added plugins. */
     public InMemoryServerSettings with(Plugins other) {
         return new InMemoryServerSettings(

@@ -1,0 +1,79 @@
+package dev.kaptan.rehearsal.judge;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/** Reports rollouts and hooks that do not end, and Pods that could not start again. */
+final class ReadinessRule {
+
+    private ReadinessRule() {}
+
+    static List<UpgradeFinding> apply(Transition upgrade) {
+        var findings = new LinkedHashMap<ObjectRef, UpgradeFinding>();
+        for (var state : List.of(upgrade.after().state(), upgrade.replaced())) {
+            for (var workload : state.workloads()) {
+                if (!workload.isDone()
+                        && !findings.containsKey(workload.ref())
+                        && !isLeftOver(workload, upgrade)) {
+                    var causes = UnreadyCauses.of(workload, state);
+                    if (isWorse(workload, causes, upgrade.healthy())) {
+                        findings.put(workload.ref(), finding(workload, causes, upgrade));
+                    }
+                }
+            }
+        }
+        return List.copyOf(findings.values());
+    }
+
+    /** A rollback is not to blame for a Job that the failed upgrade has left behind. */
+    private static boolean isLeftOver(Workload workload, Transition upgrade) {
+        var earlier = upgrade.before().state().workload(workload.ref());
+        return earlier != null
+                && !earlier.isDone()
+                && !workload.isReplicated()
+                && ClusterState.uid(earlier.object()).equals(ClusterState.uid(workload.object()));
+    }
+
+    /** A workload that has never been ready counts only if it has a further problem of its own. */
+    private static boolean isWorse(Workload workload, List<String> causes, ClusterState healthy) {
+        var old =
+                healthy.workloads().stream()
+                        .filter(each -> each.ref().equals(workload.ref()))
+                        .findFirst();
+        if (old.isEmpty() || old.get().isDone()) {
+            return true;
+        }
+        var known =
+                UnreadyCauses.of(old.get(), healthy).stream().map(ReadinessRule::classOf).toList();
+        return !known.containsAll(causes.stream().map(ReadinessRule::classOf).toList());
+    }
+
+    /** Leaves out details, such as counts and images, that differ for the same problem. */
+    private static String classOf(String cause) {
+        return cause.replaceFirst(
+                        "^(A Pod cannot be scheduled|Its Pods are refused: \\w+ \\w+).*", "$1")
+                .replaceAll("\\d+", "");
+    }
+
+    private static UpgradeFinding finding(
+            Workload workload, List<String> causes, Transition upgrade) {
+        var settled = upgrade.after().state().workload(workload.ref());
+        boolean hook = ClusterState.isHook(workload.object());
+        var lines = new ArrayList<String>();
+        if (hook) {
+            lines.add("The hook never completes.");
+        } else if (settled != null && settled.isDone()) {
+            lines.add("Its Pods keep running, but cannot start again once they are replaced.");
+        }
+        lines.addAll(causes);
+        lines.addAll(
+                FieldDelta.lines(
+                        upgrade.manifestChanges(workload.ref()).stream()
+                                .filter(each -> each.path().contains("template.spec."))
+                                .toList(),
+                        FieldDelta::asChange));
+        return UpgradeFinding.of(
+                Verdict.NEVER_READY, workload.ref(), lines, Advice.forRollout(hook, causes));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.kaptan.rehearsal.judge;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Says why a workload is not ready, without the names of its Pods. */
+final class UnreadyCauses {
+
+    private static final int MAX_CAUSES = 3;
+
+    private UnreadyCauses() {}
+
+    static List<String> of(Workload workload, ClusterState state) {
+        var causes =
+                state.podsOf(workload).stream()
+                        .filter(pod ->
+                                !ClusterState.isTerminating(pod)
+                                        && !ClusterState.hasCondition(pod, "Ready"))
+                        .flatMap(pod -> ofPod(pod, state).map(cause -> withoutNames(cause, pod)))
+                        .distinct()
+                        .sorted()
+                        .limit(MAX_CAUSES)
+                        .toList();
+        if (!causes.isEmpty()) {
+            return causes;
+        }
+        return Stream.of(
+                        Json.text(
+                                ClusterState.condition(workload.object(), "ReplicaFailure"),
+                                "message"),
+                        state.warning(workload.object()))
+                .filter(message -> !message.isEmpty())
+                .map(message ->
+                        message.replaceFirst(
+                                        ".*pods \"[^\"]*\" is forbidden: ",
+                                        "Its Pods are refused: ")
+                                .replaceFirst(
+                                        "^(Error creating: )?Pod \"[^\"]*\" is invalid: ",
+                                        "Its Pods are invalid: "))
+                .findFirst()
+                .map(List::of)
+                .orElse(List.of("Not all of its Pods become ready."));
+    }
+
+    private static String withoutNames(String cause, JsonNode pod) {
+        return cause.replaceAll(" \\(pod: \"[^)]*\\)\", container: [^)]*\\)", "")
+                .replace("(" + ClusterState.uid(pod) + ")", "")
+                .replace(
+                        Json.text(pod, "metadata", "name")
+                                + "_"
+                                + Json.text(pod, "metadata", "namespace"),
+                        "*");
+    }
+
+    private static Stream<String> ofPod(ObjectNode pod, ClusterState state) {
+        var scheduled = ClusterState.condition(pod, "PodScheduled");
+        if (Json.text(scheduled, "status").equals("False")) {
+            return Stream.of(
+                    "A Pod cannot be scheduled: "
+                            + Json.text(scheduled, "message")
+                                    .replaceFirst(" (no new claims|preemption:).*", ""));
+        }
+        if (!Json.text(pod, "status", "message").isEmpty()) {
+            return Stream.of(Json.text(pod, "status", "message"));
+        }
+        var own =
+                Stream.concat(
+                                Stream.of("initContainerStatuses", "containerStatuses")
+                                        .flatMap(field ->
+                                                Json.at(pod, "status", field).valueStream())
+                                        .flatMap(status -> ofContainer(status, state.warning(pod))),
+                                PodReferences.containers(pod.path("spec")).stream()
+                                        .flatMap(UnreadyCauses::ofProbes))
+                        .toList();
+        return own.isEmpty() && Json.text(pod, "status", "phase").equals("Pending")
+                ? Stream.of(state.warning(pod)).filter(message -> !message.isEmpty())
+                : own.stream();
+    }
+
+    private static Stream<String> ofContainer(JsonNode status, String podWarning) {
+        var waiting = Json.at(status, "state", "waiting");
+        var reason = Json.text(waiting, "reason");
+        var ended =
+                Json.at(
+                        status,
+                        status.path("state").has("terminated") ? "state" : "lastState",
+                        "terminated");
+        String message;
+        if (!ended.isMissingNode() && (ended.path("exitCode").asInt(0) != 0 || !reason.isEmpty())) {
+            message =
+                    Json.text(ended, "message").isEmpty()
+                            ? podWarning
+                            : Json.text(ended, "message");
+        } else {
+            message =
+                    reason.matches("|ContainerCreating|PodInitializing")
+                            ? ""
+                            : Json.text(waiting, "message");
+        }
+        return message.isEmpty()
+                ? Stream.empty()
+                : Stream.of(
+                        "Container %s does not start: %s"
+                                .formatted(Json.text(status, "name"), message));
+    }
+
+    private static Stream<String> ofProbes(JsonNode container) {
+        var declared =
+                container.path("ports").valueStream().map(port -> Json.text(port, "name")).toList();
+        return Stream.of("startupProbe", "readinessProbe")
+                .flatMap(probe ->
+                        Stream.of("httpGet", "tcpSocket")
+                                .map(handler -> Json.at(container, probe, handler, "port"))
+                                .filter(port ->
+                                        port.isString() && !declared.contains(port.asString()))
+                                .map(port ->
+                                        "The %s of container %s names the port %s, which the container does not have."
+                                                .formatted(
+                                                        probe,
+                                                        Json.text(container, "name"),
+                                                        port)));
+    }
+}

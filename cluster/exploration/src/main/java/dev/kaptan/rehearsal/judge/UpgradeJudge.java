@@ -1,0 +1,76 @@
+package dev.kaptan.rehearsal.judge;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Applies all rules to an upgrade. It reports only what got worse. */
+public final class UpgradeJudge {
+
+    private static final List<Function<Transition, List<UpgradeFinding>>> RULES =
+            List.of(
+                    RejectionRule::apply,
+                    DeletionRule::apply,
+                    ReadinessRule::apply,
+                    EndpointRule::apply,
+                    SecretRule::apply,
+                    RestartRule::apply,
+                    DriftRule::apply,
+                    RiskRule::apply);
+
+    private UpgradeJudge() {}
+
+    /**
+     * Returns at most one finding for each verdict and object: the most severe first, warnings
+     * last.
+     */
+    public static List<UpgradeFinding> judge(Transition upgrade) {
+        var merged = new LinkedHashMap<List<Object>, UpgradeFinding>();
+        RULES.stream()
+                .flatMap(rule -> rule.apply(upgrade).stream())
+                .sorted(
+                        Comparator.comparing(UpgradeFinding::warning)
+                                .thenComparing(UpgradeFinding::verdict))
+                .map(each -> each.from(sourceOf(each, upgrade)))
+                .forEach(each ->
+                        merged.merge(
+                                List.of(each.verdict(), each.object()), each, UpgradeJudge::merge));
+        return List.copyOf(merged.values());
+    }
+
+    /** A warning adds nothing to a finding that is certain. */
+    private static UpgradeFinding merge(UpgradeFinding first, UpgradeFinding second) {
+        if (first.warning() != second.warning()) {
+            return first;
+        }
+        return new UpgradeFinding(
+                first.verdict(),
+                first.object(),
+                first.warning(),
+                Stream.concat(first.cause().stream(), second.cause().stream()).distinct().toList(),
+                first.source(),
+                first.advice().equals(second.advice())
+                        ? first.advice()
+                        : first.advice() + " " + second.advice());
+    }
+
+    private static String sourceOf(UpgradeFinding finding, Transition upgrade) {
+        var ref = finding.object();
+        var next = upgrade.after().manifests().get(ref);
+        var old = upgrade.before().manifests().get(ref);
+        if (next != null && (old == null || finding.verdict() != Verdict.DELETED)) {
+            return next.source();
+        }
+        return old == null ? "" : old.source() + " of the previous version";
+    }
+
+    /** Returns a line for each workload that is not ready, with the cause. */
+    public static List<String> unready(ClusterState state) {
+        return state.workloads().stream()
+                .filter(each -> !each.isDone())
+                .map(each -> each.ref() + ": " + String.join(" ", UnreadyCauses.of(each, state)))
+                .toList();
+    }
+}
