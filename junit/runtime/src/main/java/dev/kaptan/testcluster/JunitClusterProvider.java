@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.exploration.report.Baseline;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
@@ -11,10 +12,20 @@ import dev.kaptan.junit.internal.ClusterSettings;
 import dev.kaptan.junit.internal.ExplorationBackend;
 import dev.kaptan.junit.internal.ExplorationSettings;
 import dev.kaptan.junit.internal.ExploredTest;
+import dev.kaptan.junit.internal.RehearsalSettings;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.controller.ControllerPlugin;
+import dev.kaptan.rehearsal.UpgradeRehearsal;
+import dev.kaptan.rehearsal.report.RehearsalRenderer;
+import dev.kaptan.rehearsal.tool.ToolSettings;
 import dev.kaptan.testcluster.node.ContainerRules;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
 
 /** The entry point that kaptan-junit calls across its class loader boundary. */
 public final class JunitClusterProvider implements ClusterProvider {
@@ -65,6 +76,41 @@ public final class JunitClusterProvider implements ClusterProvider {
     @Override
     public ExplorationBackend explore(ExploredTest.Factory tests, ExplorationSettings settings) {
         return new JunitExploration(tests, settings);
+    }
+
+    @Override
+    public @Nullable String rehearse(RehearsalSettings settings)
+            throws IOException, InterruptedException {
+        var tool = settings.tool();
+        var releases =
+                settings.kubernetesVersions().stream().map(KubernetesRelease::parse).toList();
+        var baseline = settings.baseline();
+        var report =
+                new UpgradeRehearsal(
+                                settings.versions(),
+                                null,
+                                new ToolSettings(
+                                        "helm",
+                                        "kubectl",
+                                        tool.release(),
+                                        tool.namespace(),
+                                        tool.values(),
+                                        tool.assignments(),
+                                        tool.options()),
+                                new UpgradeRehearsal.ClusterOptions(
+                                        releases.isEmpty()
+                                                ? List.of(KubernetesRelease.DEFAULT)
+                                                : releases,
+                                        1,
+                                        null,
+                                        settings.setup()),
+                                null,
+                                settings.rollback())
+                        .run(
+                                baseline == null
+                                        ? Baseline.NONE
+                                        : Baseline.parse(Files.readString(baseline)));
+        return report.isSafe() ? null : RehearsalRenderer.text(report);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.kaptan.junit.internal;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
 import java.util.ServiceLoader;
 
 /** The entry point of the runtime, found by {@link ServiceLoader} in its class loader. */
@@ -19,6 +22,13 @@ public interface ClusterProvider {
      * @param tests starts the cluster of a run
      */
     ExplorationBackend explore(ExploredTest.Factory tests, ExplorationSettings settings);
+
+    /**
+     * Rehearses an upgrade, and returns the report if it has findings, or else null.
+     *
+     * @throws IllegalArgumentException if it cannot judge
+     */
+    @Nullable String rehearse(RehearsalSettings settings) throws IOException, InterruptedException;
 
     /** Returns a backend for a cluster in another process, given its administrator's kubeconfig. */
     ClusterBackend connect(String kubeconfig);
