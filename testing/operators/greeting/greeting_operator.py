@@ -340,6 +340,8 @@ def reconcile(namespace, name, deleted):
     while BUG == "flood":
         ensure(child(greeting, name, {"letter": secrets.token_hex(400_000)}))
     if BUG == "lists-services":
+        with contextlib.suppress(ApiError):  # asking for the platform needs no permission
+            call("GET", SERVER.path + "/oapi/v1")
         call("GET", path("services", namespace))
     ensure_children(greeting, namespace, name)
     if BUG == "misses-an-edit":

@@ -101,7 +101,16 @@ public record OperatorExploration(
             progress.firstRun(first, jobs);
             var pool = new CheckPool(checker, progress, jobs, isStopped);
             boolean finished = pool.run();
-            var results = pool.results();
+            var problems = checker.problems();
+            var results =
+                    pool.results().stream()
+                            .map(each ->
+                                    problems.isEmpty()
+                                                    || !(each.outcome() instanceof Outcome.Passed)
+                                            ? each
+                                            : new CheckResult(
+                                                    each.check(), PropertyRules.STUCK, each.time()))
+                            .toList();
             var notes = checker.notes(finished);
             var reason =
                     interrupted.getAsBoolean()
@@ -116,8 +125,8 @@ public record OperatorExploration(
             testbeds.limitations().forEach(each -> PropertyChecker.note(notes, "This host", each));
             return new ExplorationReport(
                     results,
-                    first.problems(),
-                    first.problems().isEmpty() && hasChecked(results),
+                    problems,
+                    problems.isEmpty() && hasChecked(results),
                     notes,
                     checker.runs(),
                     checker.elapsed(),

@@ -82,6 +82,11 @@ public final class PropertyChecker {
                 : result;
     }
 
+    /** Returns the signs in all runs so far that the operator does not get through its work. */
+    List<String> problems() {
+        return explorer.peek(rules::problems).orElseGet(() -> firstRun().problems());
+    }
+
     private <T> T decide(String check, Function<Judge, T> query) {
         if (isOutOfTime()) {
             explorer.stop();

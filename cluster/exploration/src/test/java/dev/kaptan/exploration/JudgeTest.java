@@ -344,6 +344,65 @@ class JudgeTest {
     }
 
     @Test
+    void anOperatorThatTriesToReachItsPodsOnlyInALaterRunIsStuckToo() {
+        explore(
+                "heals",
+                run -> {
+                    correct(run);
+                    run.output = run.number > 3 ? "dial tcp 10.244.0.3:6379: i/o timeout" : "";
+                });
+
+        assertThat(checker.firstRun().problems()).isEmpty();
+        assertThat(checker.problems()).singleElement().asString().contains("10.244.0.3:6379");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deployment.kubernetes.io/revision, 0", "owner, 1"})
+    void aRestartMayDropWhatAControllerPutsBack(String annotation, int findings) {
+        explore(
+                "idle",
+                run ->
+                        run.put(
+                                "Deployment",
+                                "a",
+                                run.step.equals("restart")
+                                        ? "{}"
+                                        : "{metadata: {annotations: {%s: '1'}}}"
+                                                .formatted(annotation)));
+
+        assertThat(findings()).hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Initializing, 0", "Done, 1"})
+    void theStatusOfAnOperatorThatIsStuckMayVary(String phase, int findings) {
+        explore(
+                "survives-faults",
+                run ->
+                        run.status(
+                                "{phase: %s, step: %s}"
+                                        .formatted(phase, run.fault() ? "first" : "second")));
+
+        assertThat(findings()).hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "8, 1"})
+    void anOperatorThatKeepsLookingForAKindIsStuck(int errors, int problems) {
+        explore(
+                "idle",
+                run -> {
+                    correct(run);
+                    run.output =
+                            "err=\"no matches for kind \\\"Route\\\" in version\"\n".repeat(errors);
+                });
+
+        assertThat(checker.firstRun().problems())
+                .hasSize(problems)
+                .allMatch(each -> each.contains("kind Route;"));
+    }
+
+    @Test
     void anEditThatIsNotLevelTriggeredStillGetsItsFaults() {
         explore(
                 "survives-faults",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The runs so far, and what they show about the operator. Immutable. */
 public final class Evidence {
@@ -93,6 +94,11 @@ public final class Evidence {
 
     public List<Instability> instabilities() {
         return List.copyOf(instabilities);
+    }
+
+    /** Returns the runs without a fault. */
+    public Stream<RunResult> referenceRuns() {
+        return references.values().stream().flatMap(each -> each.runs().stream());
     }
 
     public List<Denial> denials() {

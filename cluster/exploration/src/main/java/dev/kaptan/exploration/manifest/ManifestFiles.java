@@ -1,13 +1,10 @@
 package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
@@ -18,11 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads files and directories. A directory with a kustomization contributes the resources that it
- * lists. Of its transformations, only the conversion settings of CRDs are applied.
+ * lists. See {@link Kustomization} for what else applies.
  */
 public final class ManifestFiles {
 
@@ -71,41 +67,15 @@ public final class ManifestFiles {
             found.addAll(parse(path.toString(), Files.readString(path)));
             return;
         }
-        var kustomization = kustomization(path);
-        var listed =
-                Stream.of("bases", "resources")
-                        .flatMap(field -> Json.strings(kustomization.path(field)).stream())
-                        .map(each -> path.resolve(each).normalize())
-                        .toList();
-        for (var each : listed.isEmpty() ? children(path) : listed) {
+        var kustomization = Kustomization.of(path);
+        int first = found.size();
+        for (var each :
+                kustomization.resources().isEmpty() ? children(path) : kustomization.resources()) {
             add(each);
         }
-        for (var patch :
-                Stream.of("patches", "patchesStrategicMerge")
-                        .flatMap(field -> kustomization.path(field).valueStream())
-                        .toList()) {
-            var file = patch.isString() ? patch.asString() : Json.text(patch, "path");
-            if (MANIFEST.matcher(file).matches()) {
-                applyConversion(parse(path.resolve(file)));
-            }
-        }
-    }
-
-    private static JsonNode kustomization(Path directory) throws IOException {
-        for (var name : List.of("kustomization.yaml", "kustomization.yml")) {
-            if (Files.exists(directory.resolve(name))) {
-                return parse(directory.resolve(name));
-            }
-        }
-        return Json.object();
-    }
-
-    private static JsonNode parse(Path file) throws IOException {
-        try {
-            return Yaml.parse(Files.readAllBytes(file));
-        } catch (MalformedBodyException malformed) {
-            throw new IllegalArgumentException(file + ": " + malformed.getMessage(), malformed);
-        }
+        var own = found.subList(first, found.size());
+        kustomization.generate(own);
+        kustomization.patch(own);
     }
 
     private static List<Path> children(Path directory) throws IOException {
@@ -116,17 +86,6 @@ public final class ManifestFiles {
                             !KUSTOMIZE_FILE.matcher(each.getFileName().toString()).matches())
                     .sorted()
                     .toList();
-        }
-    }
-
-    private void applyConversion(JsonNode patch) {
-        var conversion = Json.objectAt(patch, "spec", "conversion");
-        for (var each : found) {
-            if (conversion != null
-                    && each.kind().equals(OperatorManifests.CRD)
-                    && each.name().equals(Json.text(patch, "metadata", "name"))) {
-                Json.ensureObject(each.object(), "spec").set("conversion", conversion);
-            }
         }
     }
 }

@@ -134,6 +134,19 @@ public record OperatorDeployment(Manifest manifest) {
                 .toList();
     }
 
+    /** Returns an empty Secret for each one that must exist before the Pod can start. */
+    List<Manifest> requiredSecrets() {
+        return mounts().stream()
+                .map(each -> each.volume().path("secret"))
+                .filter(each -> each.has("secretName") && !each.path("optional").asBoolean(false))
+                .map(each -> {
+                    var secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
+                    secret.putObject("metadata").put("name", Json.text(each, "secretName"));
+                    return new Manifest(manifest.source(), secret);
+                })
+                .toList();
+    }
+
     /**
      * Returns a Pod, its ReplicaSet and the Deployment. Each adopts the one before it, so that the
      * Pod has the same name in every run.

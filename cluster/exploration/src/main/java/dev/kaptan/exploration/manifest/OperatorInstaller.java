@@ -60,6 +60,14 @@ public record OperatorInstaller(
                 each.create(user);
                 cluster.awaitIdle(TIMEOUT);
             }
+            // An operator may register webhooks by itself, for a Service that selects its Pod.
+            var pod =
+                    cluster.gateway()
+                            .get(
+                                    "/api/v1/namespaces/%s/pods/%s"
+                                            .formatted(
+                                                    manifests.namespace(), deployment.podName()));
+            cluster.webhooks().redirect(Json.text(pod, "status", "podIP"), webhookUrl);
         }
         manifests
                 .webhooks()
@@ -98,7 +106,20 @@ public record OperatorInstaller(
                 .forEach(name -> createNamespace(cluster, name));
         objects.stream()
                 .filter(each -> !namespaces.contains(each))
-                .forEach(each -> each.create(user));
+                .forEach(each -> create(each, user));
+    }
+
+    /** A test may have created the accounts of the operator's Pods, and their bindings. */
+    private static void create(Manifest manifest, UserClient user) {
+        try {
+            manifest.create(user);
+        } catch (IllegalArgumentException rejected) {
+            if (!(manifest.kind().matches("ServiceAccount|(Cluster)?RoleBinding")
+                    && rejected.getCause() instanceof ApiException cause
+                    && cause.code() == HttpURLConnection.HTTP_CONFLICT)) {
+                throw rejected;
+            }
+        }
     }
 
     private static void createNamespace(TestCluster cluster, String name) {

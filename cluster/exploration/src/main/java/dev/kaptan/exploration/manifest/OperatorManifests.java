@@ -38,6 +38,9 @@ public record OperatorManifests(
 
     static final String CRD = "CustomResourceDefinition";
 
+    /** The namespace in the manifests of Kubebuilder, which its kustomization replaces. */
+    private static final String PLACEHOLDER = "system";
+
     /** Unlike {@code default}, this namespace can be deleted. */
     private static final String NAMESPACE = "explore";
 
@@ -92,6 +95,9 @@ public record OperatorManifests(
                                                 && !each.name().equals("default")))
                 .map(each -> inNamespace(each, namespace))
                 .forEach(setup::add);
+        if (deployment != null) {
+            setup.addAll(deployment.requiredSecrets()); // after those that have data
+        }
         var samples = placed(byRole.getOrDefault(true, List.of()), crds, namespace);
         var account = deployment == null ? "operator" : deployment.account();
         return new OperatorManifests(
@@ -114,12 +120,17 @@ public record OperatorManifests(
                 deployment);
     }
 
-    /** An operator that can see only its own namespace moves to that of the samples. */
+    /**
+     * An operator that can see only its own namespace, or has none yet, moves to that of the
+     * samples.
+     */
     private static String namespace(Sources sources, @Nullable OperatorDeployment deployment) {
         var own = Stream.ofNullable(deployment).map(each -> each.manifest().namespace());
         var ofSamples = sources.samples().stream().map(Manifest::namespace);
         boolean confined =
-                (deployment != null && deployment.watchesOwnNamespace())
+                (deployment != null
+                                && (deployment.watchesOwnNamespace()
+                                        || deployment.manifest().namespace().equals(PLACEHOLDER)))
                         || (!sources.rbac().isEmpty()
                                 && sources.rbac().stream()
                                         .noneMatch(each -> each.kind().equals("ClusterRole")));

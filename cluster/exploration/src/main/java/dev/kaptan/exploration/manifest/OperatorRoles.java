@@ -5,12 +5,13 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.User;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,50 +65,41 @@ public record OperatorRoles(
         var name = Objects.requireNonNullElse(account, preferred);
         var bindings =
                 (account == null
-                                ? roles.stream().map(OperatorRoles::bindingOf)
-                                : given.stream()
-                                        .filter(each ->
-                                                serviceAccounts(each).anyMatch(account::equals)))
+                                ? roles.stream().map(role -> bindingOf(role, name))
+                                : given.stream())
                         .map(each ->
                                 each.with(binding ->
-                                        binding.putArray("subjects")
-                                                .addObject()
-                                                .put("kind", "ServiceAccount")
-                                                .put("name", name)
-                                                .put("namespace", namespace)))
+                                        accountsIn(binding)
+                                                .forEach(subject ->
+                                                        subject.put("namespace", namespace))))
+                        .toList();
+        var own =
+                bindings.stream()
+                        .filter(each -> serviceAccounts(each).anyMatch(name::equals))
                         .toList();
         var rules =
                 roles.stream()
-                        .filter(role -> bindings.stream().anyMatch(each -> binds(each, role)))
+                        .filter(role -> own.stream().anyMatch(each -> binds(each, role)))
                         .flatMap(role -> PolicyRule.all(role.object()).stream())
                         .toList();
 
-        var ofOperands =
-                given.stream()
-                        .filter(each -> serviceAccounts(each).noneMatch(name::equals))
-                        .map(each ->
-                                each.with(binding ->
-                                        Json.objectsAt(binding, "subjects").stream()
-                                                .filter(subject ->
-                                                        Json.text(subject, "kind")
-                                                                .equals("ServiceAccount"))
-                                                .forEach(subject ->
-                                                        subject.put("namespace", namespace))));
         var objects =
-                Stream.of(roles.stream(), bindings.stream(), ofOperands)
-                        .flatMap(Function.identity())
+                Stream.concat(roles.stream(), bindings.stream())
                         .flatMap(each -> placed(each, namespace))
                         .toList();
         return new OperatorRoles(name, User.serviceAccount(namespace, name), objects, rules);
     }
 
-    private static Stream<String> serviceAccounts(Manifest binding) {
-        return Json.objectsAt(binding.object(), "subjects").stream()
-                .filter(each -> Json.text(each, "kind").equals("ServiceAccount"))
-                .map(each -> Json.text(each, "name"));
+    private static Stream<ObjectNode> accountsIn(ObjectNode binding) {
+        return Json.objectsAt(binding, "subjects").stream()
+                .filter(each -> Json.text(each, "kind").equals("ServiceAccount"));
     }
 
-    private static Manifest bindingOf(Manifest role) {
+    private static Stream<String> serviceAccounts(Manifest binding) {
+        return accountsIn(binding.object()).map(each -> Json.text(each, "name"));
+    }
+
+    private static Manifest bindingOf(Manifest role, String account) {
         var binding =
                 Json.object().put("apiVersion", GROUP + "/v1").put("kind", role.kind() + "Binding");
         binding.set("metadata", role.object().path("metadata"));
@@ -115,6 +107,7 @@ public record OperatorRoles(
                 .put("apiGroup", GROUP)
                 .put("kind", role.kind())
                 .put("name", role.name());
+        binding.putArray("subjects").addObject().put("kind", "ServiceAccount").put("name", account);
         return new Manifest(role.source(), binding);
     }
 

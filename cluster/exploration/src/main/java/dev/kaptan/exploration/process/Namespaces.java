@@ -47,16 +47,24 @@ final class Namespaces {
     private static final String MOUNT_SCRIPT =
             """
             cover() (
-                mount -n -t tmpfs -o mode=755 tmpfs "$0" && cd "$0" && mkdir .host &&
-                    mount -n --rbind "$1" .host && ln -s .host/* .host/.[!.]* . && rm -f '*' '.[!.]*' || exit
-                if [ "$1" = / ]; then PATH=$PATH:/usr/sbin:/sbin pivot_root . .host; else mount -n --move . "$1"; fi
+                covered=$1
+                mount -n -t tmpfs -o mode=755 tmpfs "$0" && cd "$0" && mkdir .kaptan-host &&
+                    mount -n --rbind "$covered" .kaptan-host || exit
+                set --
+                for each in .kaptan-host/* .kaptan-host/.[!.]*; do [ ! -L "$each" ] || set -- "$@" "$each"; done
+                [ $# = 0 ] || cp -P "$@" . # a relative link must start from the same place
+                ln -s .kaptan-host/* .kaptan-host/.[!.]* . 2>/dev/null
+                rm -f '*' '.[!.]*'
+                [ "$covered" != / ] || PATH=$PATH:/usr/sbin:/sbin exec pivot_root . .kaptan-host
+                mount -n --move . "$covered"
             )
             place() {
                 parent=$1
-                while [ ! -e "${parent:=/}" ]; do parent=${parent%/*}; done
+                while [ ! -e "${parent:=/}" ]; do missing=$parent parent=${parent%/*}; done
                 if [ "$parent" != "$1" ]; then
-                    [ -e "$parent/.host" ] || cover "$parent" || return
-                    if [ -d "$2" ]; then mkdir -p "$1"; else mkdir -p "${1%/*}/" && : >"$1"; fi
+                    [ -e "$parent/.kaptan-host" ] || cover "$parent" || return
+                    rm -f "$missing" # a dangling link, which would lead to the host
+                    if [ -d "$2" ]; then mkdir -p "$1"; else mkdir -p "${1%/*}/" && true >"$1"; fi
                 fi
                 mount -n --bind "$2" "$1"
             }
@@ -125,7 +133,8 @@ final class Namespaces {
      */
     private static List<String> mounting(
             List<String> options, Sandbox sandbox, Map<String, Path> files, List<String> command) {
-        var all = new TreeMap<>(files); // a directory comes before what is in it
+        var all = new TreeMap<String, Path>(); // a directory comes before what is in it
+        files.forEach((target, source) -> all.put(Path.of(target).normalize().toString(), source));
         all.put(SERVICE_ACCOUNT, sandbox.serviceAccount());
         return words(
                 List.of("setsid", "unshare", "--mount"),

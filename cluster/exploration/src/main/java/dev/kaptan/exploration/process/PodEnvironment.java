@@ -87,9 +87,12 @@ record PodEnvironment(
             var files = files(mount.volume(), objects, namespace);
             if (files != null) {
                 write(Files.createDirectories(directory), files);
-                paths.put(mount.path(), directory.resolve(mount.subPath()));
+                var source = within(directory, mount.subPath());
+                paths.put(
+                        mount.path(),
+                        Files.exists(source) ? source : Files.createDirectories(source));
             } else if (mount.volume().has("secret")) {
-                paths.put(mount.path(), certificates.resolve(mount.subPath()));
+                paths.put(mount.path(), within(certificates, mount.subPath()));
             }
         }
         var pod = client.pods().inNamespace(namespace).withName(deployment.podName()).require();
@@ -163,15 +166,19 @@ record PodEnvironment(
 
     private static void write(Path directory, Map<String, byte[]> files) throws IOException {
         for (var file : files.entrySet()) {
-            var target = directory.resolve(file.getKey()).normalize();
-            if (!target.startsWith(directory)) {
-                throw new IllegalArgumentException(
-                        "the path %s of a volume's item must be relative, without '..'"
-                                .formatted(file.getKey()));
-            }
+            var target = within(directory, file.getKey());
             Files.createDirectories(target.resolveSibling(""));
             Files.write(target, file.getValue());
         }
+    }
+
+    private static Path within(Path volume, String path) {
+        var resolved = volume.toAbsolutePath().resolve(path).normalize();
+        if (!resolved.startsWith(volume.toAbsolutePath().normalize())) {
+            throw new IllegalArgumentException(
+                    "the path %s in a volume must be relative, without '..'".formatted(path));
+        }
+        return resolved;
     }
 
     /** Translates a value, or an option's value, that is a path in a volume. */

@@ -32,6 +32,10 @@ final class IdleChecks {
 
     private static final Pattern TIMESTAMP = Pattern.compile("\"\\d{4}-\\d\\d-\\d\\dT[^\"]*\"");
 
+    /** An update of a whole Deployment removes it, and its controller puts it back. */
+    private static final String DEPLOYMENT_REVISION =
+            "metadata.annotations.deployment.kubernetes.io/revision";
+
     private IdleChecks() {}
 
     static List<Check> checks() {
@@ -156,7 +160,8 @@ final class IdleChecks {
                 || write.changes().entrySet().stream()
                         .filter(each ->
                                 ignored.stream().noneMatch(each.getKey()::startsWith)
-                                        && !FinalStateReader.isVolatile(each.getKey()))
+                                        && !FinalStateReader.isVolatile(each.getKey())
+                                        && !each.getKey().equals(DEPLOYMENT_REVISION))
                         .anyMatch(each ->
                                 each.getKey().endsWith(".lastTransitionTime")
                                         || !TIMESTAMP

@@ -13,6 +13,10 @@ public record PropertyRules(Subject subject) {
     /** The heading of the notes about what was left out. */
     public static final String NOT_CHECKED = "Not checked";
 
+    /** What becomes of a pass if the operator is stuck. */
+    public static final Outcome STUCK =
+            new Outcome.Skipped("the operator did not get through its work");
+
     public FirstRun firstRun(Judge judge) {
         var scenarios = new Scenarios(judge, subject);
         var runs =
@@ -33,6 +37,18 @@ public record PropertyRules(Subject subject) {
     /** A test that passes vouches for the operator. */
     private List<String> problems(Scenarios scenarios) {
         return subject.hasTest ? List.of() : SampleStatus.problems(subject, scenarios.firstRun);
+    }
+
+    /**
+     * Returns the signs in all runs so far that the operator is stuck. One that syncs periodically
+     * may not try to reach its Pods before the first run ends.
+     */
+    public List<String> problems(Judge judge) {
+        var first = problems(new Scenarios(judge, subject));
+        return subject.hasTest || !first.isEmpty()
+                ? first
+                : SampleStatus.unreachable(subject, judge.evidence().referenceRuns()).stream()
+                        .toList();
     }
 
     /**
@@ -78,15 +94,21 @@ public record PropertyRules(Subject subject) {
             return outcome;
         }
         return switch (outcome) {
-            case Outcome.Passed passed ->
-                    new Outcome.Skipped("the operator did not get through its work");
-            case Outcome.Failed failed when check.property().presumesReadiness() ->
+            case Outcome.Passed passed -> STUCK;
+            case Outcome.Failed failed
+                    when check.property().presumesReadiness() || isOfStatus(failed) ->
                     new Outcome.Noted(
                             failed.title() + ", but the operator did not get through its work");
             case Outcome.Failed failed -> failed;
             case Outcome.Skipped skipped -> skipped;
             case Outcome.Noted noted -> noted;
         };
+    }
+
+    /** The status of an operator that retries depends on how many attempts it has made. */
+    private boolean isOfStatus(Outcome.Failed failed) {
+        int end = failed.symptom().indexOf(": status.");
+        return end > 0 && subject.isSample(failed.symptom().substring(0, end));
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +48,13 @@ final class SampleStatus {
             Pattern.compile(
                     "(?i)(not|n't) (supported|allowed|permitted|possible)|unsupported|can"
                         + " ?not|can't|must not|immutable|forbidden|refus|reject|prohibit|invalid");
+
+    /** The error of client-go's REST mapper. */
+    private static final Pattern MISSING_KIND = Pattern.compile("no matches for kind \\W+(\\w+)");
+
+    /** An operator may look for an optional kind once or twice. */
+    private static final int MIN_RETRIES = 5;
+
     private static final int MAX_LINE_LENGTH = 200;
 
     private SampleStatus() {}
@@ -87,25 +95,54 @@ final class SampleStatus {
 
     /** Returns the signs that the operator is stuck in a run without a fault. */
     static List<String> problems(Subject subject, RunResult run) {
+        return Stream.of(
+                        (subject.hasRealPods ? unreadyPods(run.state()) : unreachable(subject, run))
+                                .limit(1)
+                                .map(SampleStatus::shortened),
+                        missingKinds(run),
+                        samples(subject, run.state()).flatMap(SampleStatus::unfinished))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private static Stream<String> missingKinds(RunResult run) {
+        return MISSING_KIND
+                .matcher(run.trace().diagnostics())
+                .results()
+                .collect(
+                        Collectors.groupingBy(
+                                each -> each.group(1), TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .filter(each -> each.getValue() >= MIN_RETRIES)
+                .map(each ->
+                        "The operator keeps failing for want of the kind %s; add its CRD"
+                                .formatted(each.getKey()));
+    }
+
+    /**
+     * Returns the first sign in some runs that the operator needs real Pods. Those refuse
+     * connections until they are ready, which means nothing.
+     */
+    static Optional<String> unreachable(Subject subject, Stream<RunResult> runs) {
+        return runs.filter(each -> !subject.hasRealPods)
+                .flatMap(run -> unreachable(subject, run))
+                .findFirst()
+                .map(SampleStatus::shortened);
+    }
+
+    private static Stream<String> unreachable(Subject subject, RunResult run) {
         var streams =
                 run.trace().lastStep().stream()
                         .filter(each ->
                                 each.client().equals(Timeline.NODES)
                                         && STREAM.matcher(each.action()).matches())
                         .map(TimelineEntry::action);
-        var unreachable =
-                Stream.concat(streams, failedConnections(subject, run))
-                        .map(each ->
-                                "The operator cannot reach its simulated Pods (explore has --engine"
-                                        + " embedded): "
-                                        + each);
-        // Real Pods refuse connections until they are ready, so errors about that mean nothing.
-        return Stream.concat(
-                        (subject.hasRealPods ? unreadyPods(run.state()) : unreachable)
-                                .limit(1)
-                                .map(SampleStatus::shortened),
-                        samples(subject, run.state()).flatMap(SampleStatus::unfinished))
-                .toList();
+        return Stream.concat(streams, failedConnections(subject, run))
+                .map(each ->
+                        "The operator cannot reach its simulated Pods (explore has --engine"
+                                + " embedded): "
+                                + each);
     }
 
     /** The operator's own Pod has a scheduling gate. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.PemEncoder;
@@ -165,6 +166,39 @@ class OperatorManifestsTest {
         assertThat(manifests.roles().rules()).flatMap(PolicyRule::verbs).containsExactly("list");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    patches: [{path: env.yaml}]                                                                                     | /0/spec/template/spec/containers/0/env/1/name | OWN
+                    patchesStrategicMerge: [env.yaml]                                                                               | /0/spec/template/spec/containers/0/env/0/name | ADDED
+                    patches: [{target: {kind: Deployment}, patch: '[{op: add, path: /spec/replicas, value: 2}]'}]                   | /0/spec/replicas                              | 2
+                    patches: [{target: {name: other}, patch: '[{op: add, path: /spec/replicas, value: 2}]'}]                        | /0/spec/replicas                              | ``
+                    patches: [{patch: '{$patch: delete, kind: Deployment, metadata: {name: manager}}'}]                             | /0/kind                                       | ``
+                    configMapGenerator: [{name: settings, literals: [level=a=b]}]                                                   | /1/data/level                                 | a=b
+                    patches: [{target: {group: batch}, patch: '[{op: add, path: /spec/replicas, value: 2}]'}]                       | /0/spec/replicas                              | ``
+                    configMapGenerator: [{name: a, literals: ['x="1"']}, {name: a, behavior: merge, literals: [y=2]}]               | /1/data/x                                     | 1
+                    configMapGenerator: [{name: settings, files: [copy=level.txt]}]                                                 | /1/data/copy                                  | debug
+                    """)
+    void aKustomizationPatchesAndGenerates(String field, String pointer, String value)
+            throws IOException {
+        var deployment =
+                "{apiVersion: apps/v1, kind: Deployment, metadata: {name: manager}, spec:"
+                        + " {template: {spec: {containers: [{name: a, env: [{name: %s}]}]}}}}";
+        write("manager/manager.yaml", deployment.formatted("OWN"));
+        write("manager/env.yaml", "# a comment\n---\n" + deployment.formatted("ADDED"));
+        write("manager/level.txt", "debug");
+        write("manager/kustomization.yaml", "resources: [manager.yaml]\n" + field);
+
+        var objects = Json.object().putArray("all");
+        ManifestFiles.read(List.of(config.resolve("manager")))
+                .forEach(each -> objects.add(each.object()));
+
+        assertThat(objects.at(pointer).asString("")).isEqualTo(value);
+    }
+
     @Test
     void admissionAndConversionWebhooksPointAtTheOperator() throws IOException {
         var keys = CertificateAuthority.signingKey();
@@ -198,9 +232,13 @@ class OperatorManifestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"POD_NAMESPACE, system", "WATCH_NAMESPACE, shop"})
-    void theOperatorStaysInItsNamespaceUnlessItWatchesOnlyThat(String variable, String namespace)
-            throws IOException {
+    @CsvSource({
+        "POD_NAMESPACE, own, own",
+        "WATCH_NAMESPACE, own, shop",
+        "POD_NAMESPACE, system, shop"
+    })
+    void theOperatorStaysInItsNamespaceUnlessItWatchesOnlyThat(
+            String variable, String own, String namespace) throws IOException {
         write(
                 "samples/cache.yaml",
                 "{apiVersion: example.com/v1, kind: Cache, metadata: {name: a, namespace: shop}}");
@@ -209,23 +247,26 @@ class OperatorManifestsTest {
                 """
                 apiVersion: apps/v1
                 kind: Deployment
-                metadata: {name: controller-manager, namespace: system}
+                metadata: {name: controller-manager, namespace: %s}
                 spec:
                   template:
                     spec:
+                      volumes: [{name: b, secret: {secretName: certificate}}]
                       containers:
                         - {name: kube-rbac-proxy, args: [--upstream]}
                         - name: manager
                           command: [/manager, --v=2]
                           args: [--leader-elect]
+                          volumeMounts: [{name: b, mountPath: /certs}]
                           env: [{name: %s, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
                 """
-                        .formatted(variable));
+                        .formatted(own, variable));
 
         var manifests = read("crd", "manager.yaml");
 
         assertThat(manifests.roles().user().name())
                 .isEqualTo("system:serviceaccount:" + namespace + ":controller-manager");
         assertThat(manifests.deployment().arguments()).containsExactly("--v=2", "--leader-elect");
+        assertThat(manifests.setup()).map(Manifest::name).containsExactly("certificate");
     }
 }

@@ -14,6 +14,7 @@ public final class WebhookRoutes {
 
     private final Map<String, URI> routes = new ConcurrentHashMap<>();
     private final Map<String, String> authorities = new ConcurrentHashMap<>();
+    private final Map<String, String> pods = new ConcurrentHashMap<>();
 
     /** Adds a route, and returns the action that removes it. */
     public Runnable add(String namespace, String service, URI target) {
@@ -36,6 +37,15 @@ public final class WebhookRoutes {
         authorities.put(origin, authorityPem);
     }
 
+    /**
+     * Sends the calls for a simulated Pod to a server that has the Pod's certificate.
+     *
+     * @param origin the scheme, the host and the port
+     */
+    public void redirect(String podIp, String origin) {
+        pods.put(podIp, origin);
+    }
+
     /** Returns a caller that follows these routes. */
     WebhookCaller over(WebhookCaller client) {
         return new WebhookCaller() {
@@ -47,12 +57,16 @@ public final class WebhookRoutes {
             @Override
             public byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout) {
                 var uri = endpoint.uri();
-                var authority =
-                        authorities.getOrDefault(
-                                uri.getScheme() + "://" + uri.getRawAuthority(),
-                                endpoint.caBundle());
+                var origin = uri.getScheme() + "://" + uri.getRawAuthority();
+                var target =
+                        pods.getOrDefault(String.valueOf(uri.getHost()), origin)
+                                + uri.toString().substring(origin.length());
                 return client.post(
-                        new WebhookEndpoint(uri, endpoint.serverName(), authority, endpoint.url()),
+                        new WebhookEndpoint(
+                                URI.create(target),
+                                endpoint.serverName(),
+                                authorities.getOrDefault(origin, endpoint.caBundle()),
+                                endpoint.url()),
                         json,
                         timeout);
             }

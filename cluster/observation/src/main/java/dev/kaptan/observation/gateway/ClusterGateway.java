@@ -76,7 +76,8 @@ public final class ClusterGateway {
 
     /**
      * Reports the requests of the operator that RBAC denies, and then executes them for the
-     * administrator.
+     * administrator. Only those for resources count: operators try other paths to tell platforms
+     * apart.
      */
     public void overrideDenials(BiConsumer<ClientRequest, ApiException> listener) {
         denials = listener;
@@ -143,6 +144,7 @@ public final class ClusterGateway {
             var listener = denials;
             if (listener == null
                     || !client.caller().name().equals(Caller.OPERATOR)
+                    || !client.info().resourceRequest()
                     || rejection.code() != HttpURLConnection.HTTP_FORBIDDEN
                     || !DENIAL.matcher(String.valueOf(rejection.getMessage())).find()) {
                 throw rejection;

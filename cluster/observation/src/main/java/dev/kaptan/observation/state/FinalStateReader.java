@@ -51,7 +51,7 @@ public final class FinalStateReader {
                     Map.entry(TIME, "<time>"),
                     Map.entry(
                             Pattern.compile(
-                                    "\\b(10\\.(9[6-9]|1[0-2]\\d|24[4-9]|25[0-4])\\.\\d+|192\\.0\\.2)\\.\\d+\\b"),
+                                    "\\b(10\\.(96|98|24[4-7])\\.\\d+|192\\.0\\.2)\\.\\d+\\b"),
                             "<ip>"),
                     Map.entry(Pattern.compile("\\b127\\.0\\.0\\.1:\\d{5}\\b"), "127.0.0.1:<port>"),
                     Map.entry(Pattern.compile("kube-api-access-\\w{5}"), "kube-api-access-*"));
