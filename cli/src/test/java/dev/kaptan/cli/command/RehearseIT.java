@@ -171,6 +171,15 @@ class RehearseIT {
         assertFails(rehearse(incomplete, good), "missing in charts/");
         assertFails(rehearse(good, "--helm=/nonexistent/helm"), "cannot run /nonexistent/helm");
         assertFails(rehearse(good, work + "/absent"), "does not exist");
+        var copy =
+                file(
+                        "cluster.yaml",
+                        "{apiVersion: v1, kind: Secret, metadata: {name:"
+                            + " sh.helm.release.v1.shop.v1, labels: {owner: helm, name: shop}}}");
+        assertFails(
+                rehearse("--from", copy, good),
+                "no deployed release app",
+                "--release shop -n default");
         assertFails(
                 rehearse(good, "--", "--kube-context=production"),
                 "--kube-context cannot be passed on");

@@ -98,6 +98,12 @@ final class RehearsalRun implements AutoCloseable {
                         "new operator",
                         OperatorUpgrade::newCommand,
                         next == null ? null : () -> installer.apply(next));
+        var findings = judge(upgrade);
+        if (!upgrade.attempt().succeeded() && findings.stream().allMatch(UpgradeFinding::warning)) {
+            throw new IllegalArgumentException(
+                    "the upgrade did not complete, for a reason that was there before: "
+                            + String.join("; ", UpgradeJudge.unready(upgrade.after().state())));
+        }
         var rollback = plan.rollback() ? rollBack(upgrade, stored) : List.<UpgradeFinding>of();
         if (next instanceof Version.Plain) {
             notes.put(
@@ -120,7 +126,7 @@ final class RehearsalRun implements AutoCloseable {
                         .toList();
         return new RehearsalReport.Run(
                 release.toString(),
-                judge(upgrade),
+                findings,
                 rollback,
                 notes,
                 () -> secrets.redact(TimelineRenderer.rows(entries)));
@@ -193,9 +199,18 @@ final class RehearsalRun implements AutoCloseable {
 
     /** Returns what the user has last applied to the cluster of which this is a copy. */
     private Map<ObjectRef, Manifest> installedManifests() {
-        if (plan.next() instanceof Version.Chart) {
+        if (plan.next() instanceof Version.Chart chart) {
             var stored = currentRelease();
+            if (stored != null
+                    && cluster.state().ofKind(ObjectRef.CRD).isEmpty()
+                    && !chart.crds().isEmpty()) {
+                cluster.add(chart.crds());
+                notes.put(
+                        "Not compared",
+                        List.of("The copy has no CRDs, so it got those of the new chart."));
+            }
             if (stored == null && plan.setup().isCopy()) {
+                requireNoOtherRelease();
                 notes.put(
                         "Rehearsed as an install",
                         List.of(
@@ -221,6 +236,29 @@ final class RehearsalRun implements AutoCloseable {
             }
         }
         return cluster.index(applied);
+    }
+
+    /** A second release beside the user's would look safe. */
+    private void requireNoOtherRelease() {
+        var others =
+                cluster.state().ofKind("Secret").stream()
+                        .filter(each ->
+                                Json.text(each, "metadata", "labels", "owner").equals("helm"))
+                        .map(each ->
+                                "--release %s -n %s"
+                                        .formatted(
+                                                Json.text(each, "metadata", "labels", "name"),
+                                                ObjectRef.of(each).namespace()))
+                        .distinct()
+                        .toList();
+        if (!others.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the cluster has no deployed release %s in the namespace %s; name one: %s"
+                            .formatted(
+                                    tools.settings().release(),
+                                    tools.settings().namespace(),
+                                    String.join(", ", others)));
+        }
     }
 
     /** Returns the Secret of the revision that is deployed, or null. */

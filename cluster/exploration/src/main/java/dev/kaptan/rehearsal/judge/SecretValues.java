@@ -22,6 +22,12 @@ public final class SecretValues {
     /** A shorter value cannot be told from other text. */
     private static final int MIN_LENGTH = 4;
 
+    /** A shorter value may be a part of another word. */
+    private static final int DISTINCT_LENGTH = 8;
+
+    private static final String REDACTED = "(redacted)";
+    private static final String ELLIPSIS = "...";
+
     private final Set<String> values =
             new TreeSet<>(
                     Comparator.comparing(String::length)
@@ -66,12 +72,39 @@ public final class SecretValues {
         for (var value : values) {
             if (redacted.contains(value)
                     && names.stream().noneMatch(name -> name.contains(value))) {
+                var quoted = Pattern.quote(value);
                 redacted =
                         redacted.replaceAll(
-                                "(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})",
-                                "(redacted)");
+                                value.length() >= DISTINCT_LENGTH
+                                        ? quoted
+                                        : "(?<!\\p{Alnum})" + quoted + "(?!\\p{Alnum})",
+                                REDACTED);
             }
         }
-        return redacted;
+        var parts = redacted.split(Pattern.quote(ELLIPSIS), -1);
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = withoutFragments(parts[i], i > 0, i < parts.length - 1);
+        }
+        return String.join(ELLIPSIS, parts);
+    }
+
+    /** An excerpt may begin or end within a value. */
+    private String withoutFragments(String excerpt, boolean cutAtStart, boolean cutAtEnd) {
+        int start = 0;
+        while (cutAtStart
+                && start < excerpt.length()
+                && isFragment(excerpt.substring(0, start + 1))) {
+            start++;
+        }
+        var rest = start < MIN_LENGTH ? excerpt : REDACTED + excerpt.substring(start);
+        int end = rest.length();
+        while (cutAtEnd && end > 0 && isFragment(rest.substring(end - 1))) {
+            end--;
+        }
+        return rest.length() - end < MIN_LENGTH ? rest : rest.substring(0, end) + REDACTED;
+    }
+
+    private boolean isFragment(String text) {
+        return values.stream().anyMatch(value -> value.contains(text));
     }
 }

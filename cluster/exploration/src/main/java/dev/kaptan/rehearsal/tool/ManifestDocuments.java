@@ -77,15 +77,14 @@ public final class ManifestDocuments {
             try {
                 add(own, Yaml.parse(document.getBytes(UTF_8)), found);
             } catch (MalformedBodyException malformed) {
-                // Further lines quote the document, which may be a Secret.
+                // Further lines, and so the cause, quote the document, which may be a Secret.
                 throw new IllegalArgumentException(
                         own
                                 + ": "
                                 + String.valueOf(malformed.getMessage())
                                         .lines()
                                         .findFirst()
-                                        .orElse(""),
-                        malformed);
+                                        .orElse(""));
             }
         }
         return found;

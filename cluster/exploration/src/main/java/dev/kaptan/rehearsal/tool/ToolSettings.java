@@ -26,7 +26,7 @@ public record ToolSettings(
     /** These lead to another cluster, write to the chart, or make the rehearsal pointless. */
     private static final Pattern REFUSED =
             Pattern.compile(
-                    "--(kubeconfig|kube[-_][a-z_-]+|kuberc|context|cluster|server|user|token|namespace|dry[-_]run|dependency[-_]update)(=.*)?|-[Ri]*[sn].*",
+                    "--(kubeconfig|kube[-_][a-z_-]+|kuberc|context|cluster|server|user|token|namespace|dry[-_]run|dependency[-_]update|help)(=.*)?|-[Ri]*[snh].*",
                     Pattern.DOTALL);
 
     /**

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds out what an argument is, and fetches or renders it if necessary. */
@@ -216,9 +217,14 @@ public final class VersionResolver {
                                 List.of(settings.helm(), "show", "crds", chart.toString()),
                                 Map.of()));
         // Helm 3 prints the files without a separator.
-        return ManifestDocuments.parse(
-                        label, text.replaceAll("(?m)^apiVersion: apiextensions", "---\n$0"))
-                .stream()
+        var separated =
+                Stream.of(text.split("(?m)^---.*$", -1))
+                        .map(each ->
+                                each.replaceAll("(?m)^apiVersion: apiextensions", "---\n$0")
+                                        .replaceFirst(
+                                                "(?m)^---\n(?=apiVersion: apiextensions)", ""))
+                        .collect(Collectors.joining("\n---\n"));
+        return ManifestDocuments.parse(label, separated).stream()
                 .filter(each -> each.kind().equals(ObjectRef.CRD))
                 .map(each -> new Manifest(Transition.CRD_FOLDER, each.object()))
                 .toList();

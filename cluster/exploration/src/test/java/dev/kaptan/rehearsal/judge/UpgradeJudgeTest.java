@@ -419,4 +419,13 @@ class UpgradeJudgeTest {
         assertThat(secrets.redact("postgres://u:hunter2@db aHVudGVyMg== say \\\"<hi>\\\""))
                 .isEqualTo("postgres://u:(redacted)@db (redacted) (redacted)");
     }
+
+    @Test
+    void aSecretValueIsRedactedWithinAWordAndWhereAnExcerptCutsIt() {
+        var secrets = new SecretValues();
+        secrets.add(object("v1", "Secret", "db", "stringData: {a: correct-horse}"));
+
+        assertThat(secrets.redact("mysql -pcorrect-horse ...t-horse and correct-h... or so..."))
+                .isEqualTo("mysql -p(redacted) ...(redacted) and (redacted)... or so...");
+    }
 }

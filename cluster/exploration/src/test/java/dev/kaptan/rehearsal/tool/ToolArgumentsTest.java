@@ -31,6 +31,8 @@ class ToolArgumentsTest {
                 "--kube_apiserver=x",
                 "--context=x",
                 "--server",
+                "--help",
+                "-h",
                 "-s",
                 "-shttps://x",
                 "-Rs",
