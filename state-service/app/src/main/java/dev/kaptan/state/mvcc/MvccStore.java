@@ -155,7 +155,7 @@ public final class MvccStore {
      * revision has been compacted.
      */
     public void events(long revision, Consumer<KeyEvent> consumer) {
-        history.at(revision).events().forEach(consumer);
+        history.eventsAt(revision).forEach(consumer);
     }
 
     private static KeyEvent withoutPrevious(KeyChange change) {

@@ -12,16 +12,16 @@ record Revision(long number, OrderStatisticTree<byte[], KeyValue> keys, List<Key
         return new Revision(number, keys, events.stream().map(KeyEvent::withoutPrevious).toList());
     }
 
-    /**
-     * Returns the approximate heap bytes retained only by this revision: copied tree paths and old
-     * values.
-     */
-    long heapBytes() {
-        long weight = 64;
-        for (var event : events) {
-            var previous = event.previous();
-            weight += 700 + (previous == null ? 0 : previous.heapBytes());
+    /** Returns the revision that follows from this one by the given events. */
+    Revision next(List<KeyEvent> changes) {
+        var changed = keys;
+        for (var event : changes) {
+            var entry = event.entry();
+            changed =
+                    event instanceof KeyEvent.Put
+                            ? changed.put(entry.key(), entry)
+                            : changed.remove(entry.key());
         }
-        return weight;
+        return new Revision(number + 1, changed, changes);
     }
 }

@@ -1,25 +1,70 @@
 package dev.kaptan.state.mvcc;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * Holds every revision since the last compaction, without gaps. Safe for one writer and any number
  * of readers, because a revision is stored before {@code last} makes it visible.
+ *
+ * <p>It has the events of every revision, but the keys only of some, from which it derives the
+ * others. Each revision's own tree would keep a path of nodes alive (ADR 127).
  */
 final class RevisionHistory implements RevisionSource {
 
-    /** The retained revisions. Revision n is at {@code slots[n - base]}. */
-    private record RevisionWindow(long base, Revision[] slots) {}
+    /** A read of an old revision replays fewer events than this. */
+    static final int EVENTS_PER_CHECKPOINT = 512;
+
+    /**
+     * The retained revisions. Revision n is at index {@code n - base}.
+     *
+     * @param checkpoints null except for the first revision and some others
+     */
+    private record RevisionWindow(
+            long base, List<KeyEvent>[] events, @Nullable Revision[] checkpoints) {
+
+        RevisionWindow from(int start, int length) {
+            return new RevisionWindow(
+                    base + start,
+                    Arrays.copyOfRange(events, start, start + length),
+                    Arrays.copyOfRange(checkpoints, start, start + length));
+        }
+
+        int slot(long number) {
+            if (number < base) {
+                throw new RequestRejectedException(RequestRejectedException.Reason.COMPACTED);
+            }
+            return Math.toIntExact(number - base);
+        }
+
+        Revision at(long number) {
+            int slot = slot(number);
+            int start = slot;
+            while (checkpoints[start] == null) {
+                start--;
+            }
+            var revision = checkpoints[start];
+            for (int next = start + 1; next <= slot; next++) {
+                revision = revision.next(events[next]);
+            }
+            return revision;
+        }
+    }
 
     private volatile RevisionWindow window;
     private volatile long last;
+    private int sinceCheckpoint;
     private long heapBytes;
 
+    @SuppressWarnings("unchecked") // an array of lists
     RevisionHistory(Revision first) {
-        var slots = new Revision[64];
-        slots[0] = first;
-        window = new RevisionWindow(first.number(), slots);
+        window =
+                new RevisionWindow(
+                        first.number(), (List<KeyEvent>[]) new List<?>[64], new Revision[64]);
+        window.events[0] = first.events();
+        window.checkpoints[0] = first;
         last = first.number();
     }
 
@@ -39,32 +84,37 @@ final class RevisionHistory implements RevisionSource {
     /** Returns the revision with the given number, between {@link #first} and {@link #last}. */
     @Override
     public Revision at(long number) {
+        return window.at(number);
+    }
+
+    /** Like {@link #at}, but returns only the events, in constant time. */
+    List<KeyEvent> eventsAt(long number) {
         var seen = window;
-        if (number < seen.base) {
-            throw new RequestRejectedException(RequestRejectedException.Reason.COMPACTED);
-        }
-        return seen.slots[Math.toIntExact(number - seen.base)];
+        return seen.events[seen.slot(number)];
     }
 
     /**
-     * Returns the retained revisions up to {@code number}, which must already exist. Throws {@link
-     * RequestRejectedException} if that revision has been compacted.
+     * Returns a snapshot of a state and the history up to it. Throws {@link
+     * RequestRejectedException} if its revision has been compacted.
      */
-    List<Revision> upTo(long number) {
+    StoreSnapshot snapshotOf(MvccState state) {
         var seen = window;
-        if (number < seen.base) {
-            throw new RequestRejectedException(RequestRejectedException.Reason.COMPACTED);
-        }
-        return List.of(Arrays.copyOf(seen.slots, Math.toIntExact(number - seen.base) + 1));
+        var later = Arrays.copyOfRange(seen.events, 1, seen.slot(state.head().number()) + 1);
+        return new StoreSnapshot(state, seen.at(seen.base), List.of(later));
     }
 
     void append(Revision revision) {
-        int slot = Math.toIntExact(revision.number() - window.base);
-        if (slot == window.slots.length) {
-            window = new RevisionWindow(window.base, Arrays.copyOf(window.slots, slot * 2));
+        int slot = window.slot(revision.number());
+        if (slot == window.events.length) {
+            window = window.from(0, slot * 2);
         }
-        window.slots[slot] = revision;
-        heapBytes += revision.heapBytes();
+        window.events[slot] = revision.events();
+        sinceCheckpoint += Math.max(1, revision.events().size());
+        if (sinceCheckpoint >= EVENTS_PER_CHECKPOINT) {
+            window.checkpoints[slot] = revision;
+            sinceCheckpoint = 0;
+        }
+        heapBytes += heapBytes(revision.events());
         last = revision.number();
     }
 
@@ -73,14 +123,25 @@ final class RevisionHistory implements RevisionSource {
      * previous values.
      */
     void compact(long number) {
-        int dropped = Math.toIntExact(number - window.base);
+        int dropped = window.slot(number);
         int kept = Math.toIntExact(last - number) + 1;
-        var slots =
-                Arrays.copyOfRange(window.slots, dropped, dropped + Math.max(64, kept + kept / 2));
         for (int slot = 1; slot <= dropped; slot++) {
-            heapBytes -= window.slots[slot].heapBytes();
+            heapBytes -= heapBytes(window.events[slot]);
         }
-        slots[0] = slots[0].withoutPrevious();
-        window = new RevisionWindow(number, slots);
+        var first = window.at(number).withoutPrevious();
+        var compacted = window.from(dropped, Math.max(64, kept + kept / 2));
+        compacted.events[0] = first.events();
+        compacted.checkpoints[0] = first;
+        window = compacted;
+    }
+
+    /** Returns the approximate bytes that a revision retains: old values, and some tree nodes. */
+    private static long heapBytes(List<KeyEvent> events) {
+        long weight = 64;
+        for (var event : events) {
+            var previous = event.previous();
+            weight += 300 + (previous == null ? 0 : previous.heapBytes());
+        }
+        return weight;
     }
 }

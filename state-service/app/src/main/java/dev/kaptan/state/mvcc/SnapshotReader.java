@@ -32,14 +32,16 @@ public final class SnapshotReader {
 
     private MvccStore store() throws IOException {
         boolean first = isV1Format();
-        var history = new RevisionHistory(readBase());
+        var head = readBase();
+        var history = new RevisionHistory(head);
         for (int left = in.readInt(); left > 0; left--) {
-            history.append(readRevision(history.at(history.last())));
+            head = head.next(readEvents(head.number() + 1, head.keys()));
+            history.append(head);
         }
         var leases = readLeases();
         var administration = first ? null : readBytes();
         verifyChecksum();
-        var head = history.at(history.last());
+
         var attachments = OrderStatisticTree.<byte[], byte[]>empty(KeyRange.ORDER);
         long live = 0;
         for (var entry : head.keys().values()) {
@@ -79,20 +81,6 @@ public final class SnapshotReader {
         var tree = OrderStatisticTree.ofSorted(KeyRange.ORDER, keys, entries);
         return new Revision(
                 number, tree, readEvents(number, OrderStatisticTree.empty(KeyRange.ORDER)));
-    }
-
-    private Revision readRevision(Revision before) throws IOException {
-        long number = before.number() + 1;
-        var events = readEvents(number, before.keys());
-        var keys = before.keys();
-        for (var event : events) {
-            var entry = event.entry();
-            keys =
-                    event instanceof KeyEvent.Put
-                            ? keys.put(entry.key(), entry)
-                            : keys.remove(entry.key());
-        }
-        return new Revision(number, keys, events);
     }
 
     private List<KeyEvent> readEvents(long number, OrderStatisticTree<byte[], KeyValue> before)

@@ -28,11 +28,13 @@ public final class StoreSnapshot {
     static final int DELETE = 2;
 
     private final MvccState state;
-    private final List<Revision> revisions;
+    private final Revision oldest;
+    private final List<List<KeyEvent>> later;
 
-    StoreSnapshot(MvccState state, List<Revision> revisions) {
+    StoreSnapshot(MvccState state, Revision oldest, List<List<KeyEvent>> later) {
         this.state = state;
-        this.revisions = revisions;
+        this.oldest = oldest;
+        this.later = later;
     }
 
     /** Takes a snapshot. May be called on any thread while commands are applied. */
@@ -40,7 +42,7 @@ public final class StoreSnapshot {
         while (true) {
             var state = store.state();
             try {
-                return new StoreSnapshot(state, store.history().upTo(state.head().number()));
+                return store.history().snapshotOf(state);
             } catch (RequestRejectedException compacted) {
                 // The revision was compacted concurrently; retry with the latest state.
             }
@@ -69,10 +71,10 @@ public final class StoreSnapshot {
         var checked = new CheckedOutputStream(target, new CRC32C());
         var out = new DataOutputStream(checked);
         out.write(MAGIC);
-        writeBase(out, revisions.getFirst());
-        out.writeInt(revisions.size() - 1);
-        for (var revision : revisions.subList(1, revisions.size())) {
-            writeEvents(out, revision.events());
+        writeBase(out, oldest);
+        out.writeInt(later.size());
+        for (var events : later) {
+            writeEvents(out, events);
         }
         writeLeases(out);
         writeBytes(out, AdminStateCodec.encode(state));

@@ -8,6 +8,7 @@ import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +44,24 @@ class MvccStoreModelTest {
                 assertEventsExplainEveryRevision();
                 store = reread(store);
             }
+        }
+    }
+
+    @Test
+    void readsEveryRevisionOfAHistoryWithSeveralCheckpoints() throws IOException {
+        random = new SplittableRandom(11);
+        for (int round = 0; round < 3; round++) {
+            for (int i = 0; i < 2 * RevisionHistory.EVENTS_PER_CHECKPOINT; i++) {
+                switch (random.nextInt(6)) {
+                    case 0 -> delete();
+                    case 1 -> transact();
+                    default -> put();
+                }
+                read();
+            }
+            assertEventsExplainEveryRevision();
+            store = round == 1 ? reread(store) : store;
+            compact();
         }
     }
 
