@@ -4,6 +4,7 @@ import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.client.volume.PodVolumeClaims;
+import dev.kaptan.helpers.collection.LossyInterner;
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Toleration;
 import dev.kaptan.scheduler.model.CachedPod;
@@ -44,14 +45,19 @@ public final class PodReader {
         PodSpec spec = pod.getSpec();
         return new CachedPod(
                 new PodId(meta.getNamespace(), meta.getName(), meta.getUid()),
-                meta.getLabels() == null ? Map.of() : meta.getLabels(),
+                shared(meta.getLabels() == null ? Map.of() : Map.copyOf(meta.getLabels())),
                 controllerOf(pod),
                 Objects.requireNonNullElse(spec.getPriority(), 0),
                 !"Never".equals(spec.getPreemptionPolicy()),
                 Objects.requireNonNullElse(spec.getSchedulerName(), "default-scheduler"),
-                demand(ResizeRequestsCalculator.of(pod)),
-                rules(pod),
+                shared(demand(ResizeRequestsCalculator.of(pod))),
+                shared(rules(pod)),
                 stage(pod));
+    }
+
+    /** The Pods of a workload have equal parts, and the cache keeps them for each Pod. */
+    private static <T> T shared(T part) {
+        return LossyInterner.SHARED.intern(part);
     }
 
     private static @Nullable String controllerOf(Pod pod) {

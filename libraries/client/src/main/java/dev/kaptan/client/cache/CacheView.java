@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -89,6 +90,8 @@ record CacheView<S extends HasMetadata, T extends HasMetadata>(
         metadata.setFinalizers(full.getFinalizers());
         metadata.setLabels(Map.of());
         metadata.setAnnotations(Map.of());
+        metadata.setManagedFields(List.of());
+        metadata.setAdditionalProperties(Map.of());
         var partial = new PartialObjectMetadata();
         partial.setMetadata(metadata);
         return partial;

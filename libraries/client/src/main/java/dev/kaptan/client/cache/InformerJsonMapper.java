@@ -31,7 +31,7 @@ final class InformerJsonMapper {
             JsonIgnoreProperties.Value.forIgnoredProperties("managedFields");
 
     static final JsonMapper MAPPER =
-            ModelCodecs.addTo(JsonMapper.builder())
+            ModelCodecs.addInterningTo(JsonMapper.builder())
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

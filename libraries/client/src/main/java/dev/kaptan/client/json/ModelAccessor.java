@@ -20,6 +20,12 @@ import java.util.TimeZone;
  * ModelAccessorGenerator} writes the subclasses during the build.
  */
 abstract class ModelAccessor {
+    /** Stands for an empty collection that is not written. */
+    enum Omitted {
+        LIST,
+        MAP
+    }
+
     final boolean ignoresUnknown;
     final String[] names;
 
@@ -36,7 +42,7 @@ abstract class ModelAccessor {
 
     abstract JavaType type(int index, TypeFactory types);
 
-    /** Returns the value to write, or null to omit the property. */
+    /** Returns the value to write, or null or an {@link Omitted} to omit the property. */
     abstract @Nullable Object get(Object object, int index);
 
     abstract void set(Object object, int index, @Nullable Object value);
@@ -49,6 +55,9 @@ abstract class ModelAccessor {
     @Nullable Map<String, @Nullable Object> additionalProperties(Object object) {
         return null;
     }
+
+    /** Replaces the map of undeclared properties, if the object has one. */
+    void setAdditionalProperties(Object object, Map<String, Object> properties) {}
 
     /** Describes a property to Jackson's own codecs, as introspection would. */
     final BeanProperty describe(int index, MapperConfig<?> config) {
@@ -70,10 +79,10 @@ abstract class ModelAccessor {
     }
 
     static @Nullable Object nonEmpty(@Nullable List<?> list) {
-        return list == null || list.isEmpty() ? null : list;
+        return list != null && list.isEmpty() ? Omitted.LIST : list;
     }
 
     static @Nullable Object nonEmpty(@Nullable Map<?, ?> map) {
-        return map == null || map.isEmpty() ? null : map;
+        return map != null && map.isEmpty() ? Omitted.MAP : map;
     }
 }

@@ -46,7 +46,13 @@ public final class ModelCodecs {
     /** Adds the codecs to a builder and returns it. Each is created when it is first needed. */
     public static <M extends ObjectMapper, B extends MapperBuilder<M, B>> B addTo(
             MapperBuilder<M, B> builder) {
-        return builder.addModule(new CodecModule()).handlerInstantiator(new LazyKinds());
+        return builder.addModule(new CodecModule(false)).handlerInstantiator(new LazyKinds());
+    }
+
+    /** Like {@link #addTo}, but the decoded objects share their equal parts, and are read-only. */
+    public static <M extends ObjectMapper, B extends MapperBuilder<M, B>> B addInterningTo(
+            MapperBuilder<M, B> builder) {
+        return builder.addModule(new CodecModule(true)).handlerInstantiator(new LazyKinds());
     }
 
     /** Returns whether a user's class embeds a model class in a way that needs reflection. */
@@ -60,6 +66,13 @@ public final class ModelCodecs {
 
     private static final class CodecModule extends SimpleModule
             implements Serializers, Deserializers {
+
+        private final boolean interns;
+
+        CodecModule(boolean interns) {
+            this.interns = interns;
+        }
+
         @Override
         public void setupModule(SetupContext context) {
             context.addSerializers(this).addDeserializers(this);
@@ -85,7 +98,7 @@ public final class ModelCodecs {
                 return new AnyValueDeserializer(RawExtension::new);
             }
             var accessor = ModelAccessor.of(type.getRawClass());
-            return accessor == null ? null : new ModelDeserializer(type, accessor, config);
+            return accessor == null ? null : new ModelDeserializer(type, accessor, config, interns);
         }
 
         @Override

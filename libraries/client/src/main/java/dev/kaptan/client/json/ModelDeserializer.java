@@ -29,13 +29,16 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 final class ModelDeserializer extends StdDeserializer<Object> {
     private final JavaType type;
     private final ModelAccessor accessor;
+    private final @Nullable ModelInterner interner;
     private final Set<String> ignored;
     private final boolean skipsNulls;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final AtomicReferenceArray<ValueDeserializer<Object>> properties;
 
-    ModelDeserializer(JavaType type, ModelAccessor accessor, DeserializationConfig config) {
+    ModelDeserializer(
+            JavaType type, ModelAccessor accessor, DeserializationConfig config, boolean interns) {
         super(type);
+        this.interner = interns ? new ModelInterner(accessor) : null;
         this.type = type;
         this.accessor = accessor;
         var ignorals = config.getDefaultPropertyIgnorals(type.getRawClass());
@@ -50,7 +53,8 @@ final class ModelDeserializer extends StdDeserializer<Object> {
 
     @Override
     public Object deserialize(JsonParser parser, DeserializationContext context) {
-        return deserialize(parser, context, accessor.create());
+        Object object = deserialize(parser, context, accessor.create());
+        return interner == null ? object : interner.intern(object);
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.model.jackson.Jackson2JdkTypesModule;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,7 +25,12 @@ public final class ModelSerialization extends KubernetesSerialization {
 
     private ModelSerialization() {
         super(
-                JsonMapper.builderWithJackson2Defaults()
+                // Jackson 2 gives each thread its own buffers, and virtual threads are many.
+                JsonMapper.builder(
+                                JsonFactory.builderWithJackson2Defaults()
+                                        .recyclerPool(JsonRecyclerPools.defaultPool())
+                                        .build())
+                        .configureForJackson2()
                         .addModule(new Jackson2JdkTypesModule())
                         .build(),
                 false);

@@ -36,7 +36,9 @@ final class ModelSerializer extends ValueSerializer<Object> {
         for (int i = 0; i < accessor.names.length; i++) {
             Object value = accessor.get(object, i);
             String name = accessor.names[i];
-            if (value == null || (additional != null && additional.get(name) != null)) {
+            if (value == null
+                    || value instanceof ModelAccessor.Omitted
+                    || (additional != null && additional.get(name) != null)) {
                 continue;
             }
             try {

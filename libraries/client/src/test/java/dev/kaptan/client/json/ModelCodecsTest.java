@@ -131,6 +131,7 @@ class ModelCodecsTest {
                             .changeDefaultNullHandling(unused -> nulls)
                             .build();
             var generated = ModelCodecs.addTo(reflective.rebuild()).build();
+            var interning = ModelCodecs.addInterningTo(reflective.rebuild()).build();
             for (Class<?> type : classes()) {
                 for (Content content : Content.values()) {
                     String json = document(type, content, 0).toString();
@@ -140,6 +141,9 @@ class ModelCodecsTest {
                     assertThat(actual).as("%s from %s", type, json).isEqualTo(expected);
                     assertThat(generated.writeValueAsString(actual))
                             .as("%s", type)
+                            .isEqualTo(reflective.writeValueAsString(expected));
+                    assertThat(generated.writeValueAsString(interning.readValue(json, type)))
+                            .as("%s, interned", type)
                             .isEqualTo(reflective.writeValueAsString(expected));
                 }
             }

@@ -109,7 +109,10 @@ final class ModelAccessorSource {
             source.append(
                     " Map additionalProperties(Object o) { return "
                             + object
-                            + ".getAdditionalProperties(); }\n");
+                            + ".getAdditionalProperties(); }\n"
+                            + " void setAdditionalProperties(Object o, Map m) { "
+                            + object
+                            + ".setAdditionalProperties(m); }\n");
         }
         return source.append("}\n").toString();
     }

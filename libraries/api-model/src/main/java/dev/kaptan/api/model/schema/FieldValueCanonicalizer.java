@@ -105,6 +105,9 @@ public final class FieldValueCanonicalizer {
 
     private static JsonNode scalar(JsonNode value, String type) {
         String text = type.equals("Quantity") ? quantityText(value) : value.asString("");
+        if (type.equals("Time") && CanonicalTimestamps.matches(text)) {
+            return value;
+        }
         if (type.endsWith("Time") && OffsetDateTime.parse(text).toInstant().equals(ZERO_TIME)) {
             return JsonNodeFactory.instance.nullNode();
         }

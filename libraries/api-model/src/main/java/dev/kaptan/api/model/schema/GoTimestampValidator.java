@@ -12,6 +12,9 @@ final class GoTimestampValidator {
     private GoTimestampValidator() {}
 
     static void check(String text, String definition) {
+        if (CanonicalTimestamps.matches(text)) {
+            return;
+        }
         try {
             if (text.startsWith("+") || text.startsWith("-")) {
                 // Reject signed years, which Java accepts but Go clients cannot decode.

@@ -101,6 +101,7 @@ public final class ListHandler {
         metadata.put("resourceVersion", Long.toString(state.revision()));
         String next = page.next();
         if (next != null) {
+            resource.cache().retainForNextPage(state);
             String start = next.substring(selection.prefix().length());
             var token = new ContinueToken(state.revision(), start, begin.since());
             metadata.put("continue", token.encoded());

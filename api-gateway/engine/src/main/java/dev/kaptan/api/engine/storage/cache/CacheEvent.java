@@ -15,7 +15,7 @@ final class CacheEvent {
 
     private record FrameKey(WatchEventType type, WatchEventEncoder form) {}
 
-    /** The estimated size of an event, including the cache tree nodes that each change copies. */
+    /** The estimated size of an event without the JSON of its objects. */
     private static final int OVERHEAD_BYTES = 1024;
 
     private final long revision;

@@ -24,7 +24,7 @@ public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObje
 
     /** Reads a past state from the store. Returns null if the revision was compacted. */
     public static @Nullable CacheSnapshot read(
-            KeyValueStore store, String prefix, long revision, WatchCache.EntryDecoder decoder) {
+            KeyValueStore store, String prefix, long revision, EntryDecoder decoder) {
         try {
             var entries = StoreReflector.listAll(store, prefix, revision, () -> {}).entries();
             return of(
@@ -44,6 +44,19 @@ public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObje
         var keys = sorted.stream().map(CachedObject::key).toList();
         return new CacheSnapshot(
                 revision, OrderStatisticTree.ofSorted(String::compareTo, keys, sorted));
+    }
+
+    /** Returns an earlier state, given the events since its revision, oldest first. */
+    CacheSnapshot before(long earlier, List<CacheEvent> events) {
+        var state = objects;
+        for (CacheEvent event : events.reversed()) {
+            CachedObject previous = event.previous();
+            state =
+                    previous == null
+                            ? state.remove(Objects.requireNonNull(event.current()).key())
+                            : state.put(previous.key(), previous);
+        }
+        return new CacheSnapshot(earlier, state);
     }
 
     public @Nullable CachedObject get(String key) {

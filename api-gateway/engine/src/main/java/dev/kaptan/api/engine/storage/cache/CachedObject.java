@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.storage.cache;
 import dev.kaptan.api.engine.storage.object.JsonWithResourceVersion;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.PartialJson;
+import dev.kaptan.helpers.collection.LossyInterner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import java.util.List;
  *
  * @param key the storage key
  * @param stored the stored JSON; never modified
- * @param labels the object's labels, or null if it has none
+ * @param labels the object's labels, or null if it has none; shared, so never modified
  * @param fields the values of the selectable fields in {@link SelectableFieldIndex} order; never
  *     modified
  */
@@ -46,7 +47,9 @@ public record CachedObject(
                 key,
                 revision,
                 stored,
-                labels instanceof ObjectNode known && !known.isEmpty() ? known : null,
+                labels instanceof ObjectNode known && !known.isEmpty()
+                        ? LossyInterner.SHARED.intern(known)
+                        : null,
                 index.valuesOf(object));
     }
 

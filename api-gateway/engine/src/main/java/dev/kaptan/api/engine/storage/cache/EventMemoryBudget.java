@@ -24,6 +24,10 @@ public final class EventMemoryBudget {
         return new EventMemoryBudget(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }
 
+    long totalBytes() {
+        return totalBytes;
+    }
+
     /** Returns the bytes used by the events of all resources. */
     long used() {
         return used.get();

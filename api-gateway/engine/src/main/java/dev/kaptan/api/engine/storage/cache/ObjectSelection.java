@@ -71,8 +71,12 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
     }
 
     boolean contains(CachedObject object) {
+        for (FieldRequirement term : fields) {
+            if (!term.matches(object)) {
+                return false;
+            }
+        }
         return object.key().startsWith(prefix)
-                && fields.stream().allMatch(term -> term.matches(object))
                 && (labels.matchesEverything() || labels.matches(labelsOf(object)));
     }
 

@@ -5,6 +5,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.SelectableField;
 import dev.kaptan.api.model.kind.StorageConversion;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.collection.LossyInterner;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,7 +62,7 @@ public final class SelectableFieldIndex {
                     form == null
                             ? stored
                             : converted.computeIfAbsent(form, each -> served(each, stored));
-            values.add(indexedField.field().valueOf(object));
+            values.add(LossyInterner.SHARED.intern(indexedField.field().valueOf(object)));
         }
         return List.copyOf(values);
     }

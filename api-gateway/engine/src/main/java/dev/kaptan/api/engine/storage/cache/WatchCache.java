@@ -31,15 +31,6 @@ public final class WatchCache implements AutoCloseable {
     /** A change to one key; {@code current} is null if the key was deleted. */
     private record KeyChange(String key, @Nullable CachedObject current) {}
 
-    /**
-     * Decodes stored entries into cached objects. Returns null for entries that are not objects,
-     * and throws a {@code StoreException} for those that cannot be decrypted.
-     */
-    @FunctionalInterface
-    public interface EntryDecoder {
-        @Nullable CachedObject decode(Entry entry);
-    }
-
     private final KeyValueStore store;
     private final StoreRevisionReader barrier;
     private final EntryDecoder decoder;
@@ -50,6 +41,7 @@ public final class WatchCache implements AutoCloseable {
     private final Condition advanced = lock.newCondition();
     private final IndexedWatchers indexedWatchers;
     private final EventMemoryBudget.ResourceShare memory;
+    private final PagedSnapshots paged;
     private OrderStatisticTree<String, CachedObject> objects =
             OrderStatisticTree.empty(String::compareTo);
     private long revision;
@@ -67,9 +59,7 @@ public final class WatchCache implements AutoCloseable {
     private volatile long firstRevision;
 
     private boolean closed;
-    private WatchEventHistory window =
-            new WatchEventHistory(
-                    new CacheSnapshot(0, OrderStatisticTree.empty(String::compareTo)));
+    private WatchEventHistory window = new WatchEventHistory(0);
 
     private WatchCache(
             KeyValueStore store,
@@ -80,6 +70,7 @@ public final class WatchCache implements AutoCloseable {
             LongSupplier nanoClock) {
         this.memory = memory.new ResourceShare();
         this.nanoClock = nanoClock;
+        this.paged = new PagedSnapshots(memory.totalBytes() / 2, nanoClock);
         this.store = store;
         this.barrier = barrier;
         this.decoder = decoder;
@@ -206,13 +197,28 @@ public final class WatchCache implements AutoCloseable {
      * @throws ApiException as {@link #notOlderThan}
      */
     public @Nullable CacheSnapshot exactly(long targetRevision) {
+        CacheSnapshot state = paged.at(targetRevision);
+        if (state != null) {
+            return state;
+        }
+        List<CacheEvent> later;
         lock.lock();
         try {
             await(targetRevision);
-            return window.at(targetRevision);
+            if (targetRevision < window.oldest()) {
+                return null;
+            }
+            state = new CacheSnapshot(revision, objects);
+            later = window.since(targetRevision);
         } finally {
             lock.unlock();
         }
+        return state.before(targetRevision, later);
+    }
+
+    /** Keeps a state available to {@link #exactly} for the next page of a list. */
+    public void retainForNextPage(CacheSnapshot state) {
+        paged.retain(state);
     }
 
     /** Fails, as upstream does, if a list would omit an object that cannot be decrypted. */
@@ -296,10 +302,7 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
-    /**
-     * Requests another progress notification, in case one was lost when a connection failed.
-     * Releases the lock during the call.
-     */
+    /** Asks again, in case a failed connection lost a notification. Releases the lock meanwhile. */
     private void requestProgress() {
         lock.unlock();
         try {
@@ -413,7 +416,8 @@ public final class WatchCache implements AutoCloseable {
                 objects = fresh.objects();
                 undecryptable.retain(entries, fresh);
                 window.clear();
-                window = new WatchEventHistory(fresh);
+                window = new WatchEventHistory(listed);
+                paged.clear();
                 newestEvent = listed;
                 firstRevision = firstRevision == 0 ? listed : firstRevision;
                 advance(listed);
@@ -460,14 +464,12 @@ public final class WatchCache implements AutoCloseable {
                             : objects.put(change.key(), current);
             var event = new CacheEvent(eventRevision, previous, current, memory);
             indexedWatchers.offer(event);
-            window.add(event, objects, System.nanoTime());
+            window.add(event, System.nanoTime());
+            paged.onSuperseded(event.bytes() - (current == null ? 0 : current.stored().length));
             evictUntilWithinBudget();
         }
 
-        /**
-         * Under memory pressure, drops the oldest events and terminates the watchers that still
-         * need them.
-         */
+        /** Drops the oldest events, and terminates the watchers that still need them. */
         private void evictUntilWithinBudget() {
             while (memory.isOverBudget() && window.evictOldest()) {
                 if (memory.bytes() > window.bytes()) {
@@ -483,6 +485,8 @@ public final class WatchCache implements AutoCloseable {
                 if (reached > revision) {
                     advance(reached);
                 }
+                window.evictStale(System.nanoTime());
+                paged.onSuperseded(0);
             } finally {
                 lock.unlock();
             }

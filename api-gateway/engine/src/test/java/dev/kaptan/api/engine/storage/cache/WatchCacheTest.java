@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -415,5 +416,40 @@ class WatchCacheTest {
         for (var moment : past.entrySet()) {
             assertThat(names(cache.exactly(moment.getKey()), all(""))).isEqualTo(moment.getValue());
         }
+    }
+
+    @Test
+    void derivesEveryRetainedStateFromTheEvents() {
+        var random = new SplittableRandom(1);
+        var states = new LinkedHashMap<Long, List<CachedObject>>();
+        cache.consistent();
+        for (int i = 0; i < WatchEventHistory.MIN_EVENTS; i++) {
+            String name = "ns/" + random.nextInt(8);
+            long revision =
+                    store.get(PREFIX + name) != null && random.nextBoolean()
+                            ? delete(name)
+                            : put(name, "c" + i);
+            states.put(revision, cache.consistent().all(PREFIX));
+        }
+
+        states.forEach((revision, objects) ->
+                assertThat(cache.exactly(revision).all(PREFIX)).isEqualTo(objects));
+    }
+
+    @Test
+    void aPagedListOutlastsTheHistory() {
+        long other = put("ns/a", "red");
+        cache.consistent();
+        put("ns/b", "red");
+        var listed = cache.consistent();
+        cache.retainForNextPage(listed);
+        for (int i = 0; i <= WatchEventHistory.MAX_EVENTS; i++) {
+            put("ns/c", "red");
+        }
+        awaitAll();
+
+        assertThat(names(cache.exactly(listed.revision()), all("")))
+                .containsExactly("ns/a", "ns/b");
+        assertThat(cache.exactly(other)).isNull();
     }
 }
