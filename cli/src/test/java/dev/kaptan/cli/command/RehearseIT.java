@@ -303,4 +303,29 @@ class RehearseIT {
                         "--in-pod"),
                 "the old operator exited with code 3");
     }
+
+    @Test
+    @Tag("extended")
+    void theCrdsOfAChartAreComparedOneByOne() throws IOException {
+        var crd =
+                """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: %1$ss.example.com}
+                spec:
+                  group: example.com
+                  scope: Namespaced
+                  names: {plural: %1$ss, kind: %2$s}
+                  versions:
+                  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, description: "%3$s"}}}
+                """;
+        for (var version : List.of("old", "new")) {
+            file(version + "/crds/a.yaml", crd.formatted("ant", "Ant", "same"));
+            file(version + "/crds/b.yaml", crd.formatted("bee", "Bee", version));
+        }
+        var web = WEB.formatted(1, "");
+
+        assertThat(findings(rehearse(chart("old", 1, web), chart("new", 2, web))))
+                .containsExactly("differs CustomResourceDefinition/bees.example.com");
+    }
 }

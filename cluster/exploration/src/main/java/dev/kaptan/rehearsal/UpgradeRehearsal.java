@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal;
 
+import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.exploration.report.Baseline;
@@ -99,7 +100,10 @@ public record UpgradeRehearsal(
     public RehearsalReport run(Baseline baseline) throws IOException, InterruptedException {
         var secrets = new SecretValues();
         var setup = cluster.read();
-        try (var tools = new Tools(settings)) {
+        // The first cluster needs them. Meanwhile, this thread opens the port and reads the
+        // versions.
+        Thread.ofPlatform().daemon().name("load-kinds").start(BuiltInKinds::kinds);
+        try (var tools = new Tools(settings, operator != null)) {
             var plan = plan(new VersionResolver(tools), setup);
             var runs = new ArrayList<RehearsalReport.Run>();
             for (var release : cluster.releases.stream().distinct().toList()) {

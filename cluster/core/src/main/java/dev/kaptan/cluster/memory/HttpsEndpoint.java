@@ -86,7 +86,10 @@ public final class HttpsEndpoint implements AutoCloseable {
 
     /** Returns a kubeconfig with a new client certificate. */
     public String kubeconfig(CertificateProfile user, String namespace) {
-        var client = authority.issue(user, ClientKey.PAIR, Instant.now());
+        var client =
+                user.keyType() == CertificateProfile.KeyType.RSA
+                        ? authority.issue(user, ClientKey.PAIR, Instant.now())
+                        : authority.issue(user, Instant.now());
         return new Kubeconfig(
                         "kaptan",
                         listener.url(),

@@ -29,6 +29,15 @@ final class ApiEndpoint implements AutoCloseable {
     private final HttpsEndpoint endpoint =
             new HttpsEndpoint(0, verifier -> exchange -> route(verifier, exchange));
 
+    private final boolean onlyGoClients;
+
+    /**
+     * @param onlyGoClients allows EC keys, which take a second less than RSA keys
+     */
+    ApiEndpoint(boolean onlyGoClients) {
+        this.onlyGoClients = onlyGoClients;
+    }
+
     int port() {
         return endpoint.port();
     }
@@ -58,7 +67,11 @@ final class ApiEndpoint implements AutoCloseable {
     String kubeconfig(RequestHandler handler, String namespace, Cleanups until) {
         var name = "process-" + certificates.incrementAndGet();
         add(name, handler, until);
-        return endpoint.kubeconfig(CertificateProfile.client(name), namespace);
+        return endpoint.kubeconfig(
+                onlyGoClients
+                        ? CertificateProfile.component(name)
+                        : CertificateProfile.client(name),
+                namespace);
     }
 
     /** Sends the requests with a bearer token to a handler, which verifies it. */

@@ -17,7 +17,14 @@ import java.util.concurrent.CompletableFuture;
 public final class ClientProcesses implements AutoCloseable {
 
     private final Cleanups cleanups = new Cleanups();
-    private final ApiEndpoint endpoint = cleanups.own(new ApiEndpoint());
+    private final ApiEndpoint endpoint;
+
+    /**
+     * @param onlyGoClients whether all programs use client-go, as Helm and kubectl do
+     */
+    public ClientProcesses(boolean onlyGoClients) {
+        endpoint = cleanups.own(new ApiEndpoint(onlyGoClients));
+    }
 
     /** A program that has been started. Closing kills it with its descendants. */
     public static final class Client implements AutoCloseable {

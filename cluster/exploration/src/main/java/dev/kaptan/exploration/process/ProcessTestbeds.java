@@ -84,7 +84,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
                             .formatted(program.webhookPort()));
         }
         try {
-            endpoint = cleanups.own(new ApiEndpoint());
+            endpoint = cleanups.own(new ApiEndpoint(false));
             webhookFiles = endpoint.webhookFiles();
             writeCertificate(program.certificateDirectory());
             var first = newLane(null);

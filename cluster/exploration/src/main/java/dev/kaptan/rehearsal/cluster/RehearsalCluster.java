@@ -124,8 +124,7 @@ public final class RehearsalCluster implements AutoCloseable {
         if (setup.describesNodes()) {
             assumptions.describe("Node");
         }
-        Stream.concat(setup.exported().stream(), setup.objects().stream())
-                .forEach(each -> secrets.add(each.object()));
+        setup.exported().forEach(each -> secrets.add(each.object()));
         var importer = new ObjectImporter(api, assumptions, namespace);
         refused.addAll(importer.create(setup.exported()));
         add(setup.objects());

@@ -37,12 +37,15 @@ public final class Tools implements AutoCloseable {
     private final Path scratch;
     private int paths;
 
-    public Tools(ToolSettings settings) throws IOException {
+    /**
+     * @param runsOperators whether programs other than Helm and kubectl will use a cluster
+     */
+    public Tools(ToolSettings settings, boolean runsOperators) throws IOException {
         this.settings = settings;
         scratch = Files.createTempDirectory("kaptan-rehearse-");
         cleanups.add(() -> FileTrees.delete(scratch));
         try {
-            processes = cleanups.own(new ClientProcesses());
+            processes = cleanups.own(new ClientProcesses(!runsOperators));
         } catch (RuntimeException e) {
             cleanups.close();
             throw e;
