@@ -193,6 +193,7 @@ final class AllControllersFactory implements ControlLoopFactory {
                                             all.settings.nodeLifecycle().monitorGracePeriod(),
                                             all.settings.nodeLifecycle().eviction(),
                                             all.heartbeats,
+                                            all.settings.nodeLifecycle().simulated(),
                                             context)),
                     new Entry("ttl-controller", (all, context) -> new NodeTtlController(context)),
                     new Entry(

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The settings of the controllers, independent of Spring.
@@ -57,8 +58,32 @@ public record ControllerSettings(
      * @param monitorGracePeriod how long a Node may go without a heartbeat before it is considered
      *     unreachable
      * @param eviction the rates at which Pods are evicted from unreachable Nodes
+     * @param simulated tests by its name whether a Node lives in this process, and needs no
+     *     heartbeats
      */
-    public record NodeLifecycle(Duration monitorGracePeriod, EvictionRates eviction) {}
+    public record NodeLifecycle(
+            Duration monitorGracePeriod, EvictionRates eviction, Predicate<String> simulated) {
+
+        /** Describes a cluster in which every Node sends heartbeats. */
+        public NodeLifecycle(Duration monitorGracePeriod, EvictionRates eviction) {
+            this(monitorGracePeriod, eviction, name -> false);
+        }
+    }
+
+    /** Returns these settings with Nodes that need no heartbeats. */
+    public ControllerSettings withSimulatedNodes(Predicate<String> names) {
+        return new ControllerSettings(
+                network,
+                rootCa,
+                authority,
+                maxConcurrentWrites,
+                new NodeLifecycle(
+                        nodeLifecycle.monitorGracePeriod(), nodeLifecycle.eviction(), names),
+                terminatedPodThreshold,
+                servesPods,
+                disabled,
+                plugins);
+    }
 
     /** Returns these settings with other added plugins. */
     public ControllerSettings with(Plugins other) {

@@ -46,12 +46,22 @@ final class GatewayBackends {
         var proxies = new ProxyRequestForwarder(local, kubeletTls, TlsContexts.insecure(), metrics);
         var extensions = new ExtensionServerProxy(extensionTls, metrics);
         return (target, exchange) -> {
+            var simulator = local.simulatorOf(nodeOf(target));
             switch (target) {
+                case ApiResponse _ when simulator != null -> simulator.forward(target, exchange);
                 case ApiResponse.NodeStream stream -> nodes.connect(stream, exchange);
                 case ApiResponse.Proxy proxy -> proxies.forward(proxy, exchange);
                 case ApiResponse.ExtensionServer server -> extensions.forward(server, exchange);
                 default -> throw new IllegalArgumentException("cannot forward " + target);
             }
+        };
+    }
+
+    private static @Nullable String nodeOf(ApiResponse target) {
+        return switch (target) {
+            case ApiResponse.NodeStream stream -> stream.nodeName();
+            case ApiResponse.Proxy proxy -> proxy.nodeName();
+            default -> null;
         };
     }
 

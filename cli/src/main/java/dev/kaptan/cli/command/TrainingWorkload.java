@@ -131,7 +131,7 @@ record TrainingWorkload(KubernetesClient client) {
                                         PodScript.NONE,
                                         clock,
                                         DelayScheduler.over(timers)))) {
-            nodes.register(false);
+            nodes.register(_ -> List.of());
             nodes.runPods();
             informers.start();
             deployAndDelete();

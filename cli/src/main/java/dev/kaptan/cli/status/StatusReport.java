@@ -53,6 +53,7 @@ public record StatusReport(
         String storeProblem,
         RestartHistory restarts) {
 
+    private static final int MAX_NODE_LINES = 20;
     private static final String OK = "ok";
 
     /**
@@ -168,16 +169,7 @@ public record StatusReport(
         restarts.describe().ifPresent(lines::add);
         problems.forEach(problem -> lines.add("problem " + problem));
         warnings.forEach(warning -> lines.add("warning " + warning));
-        for (var node : nodes) {
-            lines.add(
-                    node.ready()
-                            ? "node    "
-                                    + node.name()
-                                    + " Ready"
-                                    + (node.simulated() ? " (its containers are simulated)" : "")
-                            : "node    " + node.name() + " NotReady: " + node.reason());
-            node.warnings().forEach(each -> lines.add("warning " + node.name() + ": " + each));
-        }
+        lines.addAll(nodeLines());
         manifests.forEach(line -> lines.add("manifests " + line));
         for (var object : skipped) {
             lines.add(
@@ -192,5 +184,37 @@ public record StatusReport(
             lines.add(MemberTable.of(members));
         }
         return String.join("\n", lines);
+    }
+
+    /**
+     * Lists each node of a small cluster. Of a large one, counts them, and lists some with
+     * problems.
+     */
+    private List<String> nodeLines() {
+        var lines = new ArrayList<String>();
+        var listed = nodes;
+        if (nodes.size() > MAX_NODE_LINES) {
+            lines.add("nodes   " + new ClusterReadiness(nodes).count());
+            listed =
+                    nodes.stream()
+                            .filter(node -> !node.ready() || !node.warnings().isEmpty())
+                            .toList();
+        }
+        for (var node : listed.subList(0, Math.min(listed.size(), MAX_NODE_LINES))) {
+            lines.add(
+                    node.ready()
+                            ? "node    "
+                                    + node.name()
+                                    + " Ready"
+                                    + (node.simulated() ? " (its containers are simulated)" : "")
+                            : "node    " + node.name() + " NotReady: " + node.reason());
+            node.warnings().forEach(each -> lines.add("warning " + node.name() + ": " + each));
+        }
+        if (listed.size() > MAX_NODE_LINES) {
+            lines.add(
+                    "nodes   %d more have problems: see kubectl get nodes"
+                            .formatted(listed.size() - MAX_NODE_LINES));
+        }
+        return lines;
     }
 }

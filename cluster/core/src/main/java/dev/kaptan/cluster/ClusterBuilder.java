@@ -214,7 +214,7 @@ public final class ClusterBuilder {
      * @param count 0 to 1,024
      */
     public ClusterBuilder nodes(int count) {
-        if (count < 0 || count > SimulatedNodes.MAX_NODES) {
+        if (count < 0 || count > SimulatedNodes.NODES_IN_POD_RANGE) {
             throw new IllegalArgumentException(
                     "the number of simulated nodes must be 0 to 1024, not " + count);
         }

@@ -4,7 +4,7 @@ import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Set;
+import java.util.function.Predicate;
 
 /** Splits a cluster CIDR into equally sized Node CIDRs. Not thread-safe. */
 final class NodeCidrAllocator {
@@ -31,12 +31,12 @@ final class NodeCidrAllocator {
      * Returns the next free CIDR in rotation, or null if all are in use. A deleted Node's Pods may
      * still run, so its CIDR is reused last.
      */
-    @Nullable String nextFree(Set<String> taken) {
+    @Nullable String nextFree(Predicate<String> taken) {
         int count = 1 << Math.min(nodePrefix - cluster.prefix(), MAX_INDEX_BITS);
         for (int i = 0; i < count; i++) {
             var range = cluster.subnet(nodePrefix, next).toString();
             next = (next + 1) % count;
-            if (!taken.contains(range)) {
+            if (!taken.test(range)) {
                 return range;
             }
         }

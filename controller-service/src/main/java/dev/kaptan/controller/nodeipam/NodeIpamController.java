@@ -1,5 +1,6 @@
 package dev.kaptan.controller.nodeipam;
 
+import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
@@ -14,13 +15,14 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Assigns Pod CIDRs to Nodes. Uses one worker, because two could assign the same CIDR. */
 public final class NodeIpamController implements ControlLoop {
+    private static final String BY_POD_CIDR = "podCIDR";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final ManagerContext context;
@@ -42,7 +44,16 @@ public final class NodeIpamController implements ControlLoop {
         this.context = context;
         ranges = clusterCidrs.stream().map(NodeCidrAllocator::new).toList();
         controller = context.clusterScopedController("node_ipam", 1, Node.class, this::reconcile);
-        nodes = context.informers().of(Node.class);
+        nodes =
+                context.informers()
+                        .of(Node.class)
+                        .index(
+                                new CacheIndex<>(
+                                        BY_POD_CIDR,
+                                        node ->
+                                                hasPodCidr(node)
+                                                        ? node.getSpec().getPodCIDRs()
+                                                        : List.<String>of()));
         nodes.handle(new NodeHandler());
     }
 
@@ -83,11 +94,10 @@ public final class NodeIpamController implements ControlLoop {
 
     /** Returns a free CIDR of each family that has one. */
     private List<String> nextFree() {
-        var taken = new HashSet<String>();
-        assigned.values().forEach(taken::addAll);
-        nodes.store().list().stream()
-                .filter(NodeIpamController::hasPodCidr)
-                .forEach(node -> taken.addAll(node.getSpec().getPodCIDRs()));
+        Predicate<String> taken =
+                cidr ->
+                        assigned.values().stream().anyMatch(cidrs -> cidrs.contains(cidr))
+                                || !nodes.store().byIndex(BY_POD_CIDR, cidr).isEmpty();
         return ranges.stream().flatMap(range -> Stream.ofNullable(range.nextFree(taken))).toList();
     }
 

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Reconciles the conditions and taints of Nodes. Each Node is requeued for the end of its grace
@@ -33,6 +34,7 @@ public final class NodeLifecycleController implements ControlLoop {
     private final Duration grace;
     private final ZoneEvictionRateLimiter evictionQueue;
     private final NodeHeartbeatTracker heartbeats;
+    private final Predicate<String> simulated;
     private final Informer<Node> nodes;
     private final PodNotReadyMarker readyMarker;
     private final Controller<String> controller;
@@ -43,12 +45,15 @@ public final class NodeLifecycleController implements ControlLoop {
      * @param grace how long a Node may go without a heartbeat
      * @param rates the rates at which Pods are evicted from NotReady Nodes
      * @param heartbeats the heartbeats observed so far
+     * @param simulated tests by its name whether a Node needs no heartbeats
      */
     public NodeLifecycleController(
             Duration grace,
             EvictionRates rates,
             NodeHeartbeatTracker heartbeats,
+            Predicate<String> simulated,
             ManagerContext shared) {
+        this.simulated = simulated;
         var context = shared.of("node-controller");
         this.context = context;
         this.evictionQueue = new ZoneEvictionRateLimiter(rates);
@@ -86,8 +91,12 @@ public final class NodeLifecycleController implements ControlLoop {
             heartbeats.remove(name);
             return ReconcileResult.done();
         }
-        var left = Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace));
-        var current = left.isPositive() ? node : markUnknown(node);
+        boolean monitored = !simulated.test(name);
+        var left =
+                monitored
+                        ? Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace))
+                        : Duration.ZERO;
+        var current = left.isPositive() || !monitored ? node : markUnknown(node);
         var decision = evictionQueue.decide(current, nodes.store().list(), now());
         updateTaintsAndLabels(current, decision.evicts());
         readyMarker.markPodsOn(current);

@@ -17,7 +17,9 @@ class NodeCidrAllocatorTest {
     void everyNodeGetsItsOwnCidrUntilAllAreInUse() {
         var ranges = new NodeCidrAllocator(IpPrefix.parse("10.244.0.0/22"));
         var taken = new HashSet<String>();
-        for (var range = ranges.nextFree(taken); range != null; range = ranges.nextFree(taken)) {
+        for (var range = ranges.nextFree(taken::contains);
+                range != null;
+                range = ranges.nextFree(taken::contains)) {
             taken.add(range);
         }
         assertThat(taken)
@@ -29,7 +31,7 @@ class NodeCidrAllocatorTest {
     void aFreedCidrIsReusedLast() {
         var ranges = new NodeCidrAllocator(IpPrefix.parse("10.244.0.0/23"));
 
-        assertThat(Stream.generate(() -> ranges.nextFree(Set.of())).limit(3))
+        assertThat(Stream.generate(() -> ranges.nextFree(Set.of()::contains)).limit(3))
                 .containsExactly("10.244.0.0/24", "10.244.1.0/24", "10.244.0.0/24");
     }
 
@@ -56,7 +58,9 @@ class NodeCidrAllocatorTest {
     @Test
     void aNodeGetsAnIpv6RangeOf64Bits() {
         var ranges = new NodeCidrAllocator(IpPrefix.parse("fd00:10:244::/63"));
-        assertThat(ranges.nextFree(Set.of("fd00:10:244::/64"))).isEqualTo("fd00:10:244:1::/64");
-        assertThat(ranges.nextFree(Set.of("fd00:10:244::/64", "fd00:10:244:1::/64"))).isNull();
+        assertThat(ranges.nextFree(Set.of("fd00:10:244::/64")::contains))
+                .isEqualTo("fd00:10:244:1::/64");
+        assertThat(ranges.nextFree(Set.of("fd00:10:244::/64", "fd00:10:244:1::/64")::contains))
+                .isNull();
     }
 }

@@ -29,6 +29,7 @@ class NodeLifecycleClockJumpTest {
                                         GRACE,
                                         EvictionRates.DEFAULT,
                                         new NodeHeartbeatTracker(GRACE),
+                                        name -> false,
                                         context))) {
             cluster.apply("apiVersion: v1\nkind: Node\nmetadata: {name: n}");
             report(cluster, "False");

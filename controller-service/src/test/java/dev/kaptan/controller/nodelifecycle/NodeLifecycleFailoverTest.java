@@ -34,7 +34,11 @@ class NodeLifecycleFailoverTest {
                         LEADS,
                         context ->
                                 new NodeLifecycleController(
-                                        GRACE, EvictionRates.DEFAULT, heartbeats, context));
+                                        GRACE,
+                                        EvictionRates.DEFAULT,
+                                        heartbeats,
+                                        name -> false,
+                                        context));
     }
 
     @AfterEach

@@ -31,6 +31,9 @@ public final class KubeletSummaryClient implements KubeletStatsReader {
 
     @Override
     public byte[] summary(String nodeName, String host, int port) throws IOException {
+        if (local.simulatorOf(nodeName) != null) {
+            throw new IOException("the node has no agent");
+        }
         var direct = local.callNode(nodeName, "GET", PATH);
         if (direct != null) {
             return direct.body();

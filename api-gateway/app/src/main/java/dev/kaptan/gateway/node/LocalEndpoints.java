@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.node;
 
+import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +21,22 @@ public final class LocalEndpoints {
     private final Map<String, InProcessEndpoint> nodes = new ConcurrentHashMap<>();
     private final Map<String, Supplier<InProcessEndpoint.Response>> components =
             new ConcurrentHashMap<>();
+
+    /** Nodes without an agent, and what responds in its place. */
+    private record Simulation(Predicate<String> nodes, BackendForwarder kubelets) {}
+
+    private volatile Simulation simulation = new Simulation(name -> false, BackendForwarder.NONE);
+
+    /** Hands all requests for some nodes to a forwarder. Their addresses are not their own. */
+    public void simulate(Predicate<String> names, BackendForwarder kubelets) {
+        simulation = new Simulation(names, kubelets);
+    }
+
+    /** Returns what responds for a node, or null if it has an agent. */
+    public @Nullable BackendForwarder simulatorOf(@Nullable String node) {
+        var current = simulation;
+        return node != null && current.nodes().test(node) ? current.kubelets() : null;
+    }
 
     public void addNode(String name, InProcessEndpoint endpoint) {
         nodes.put(name, endpoint);

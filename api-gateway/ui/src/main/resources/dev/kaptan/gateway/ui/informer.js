@@ -11,6 +11,8 @@ const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 /** A small first page renders quickly and reports the total. Larger pages follow. */
 const FIRST_PAGE_SIZE = 100;
 const PAGE_SIZE = 1000;
+const LONG_LIST = 2000;
+const ENTRIES_PER_MS = 50;
 const MIN_BACKOFF_MS = 500;
 const MAX_BACKOFF_MS = 10_000;
 
@@ -46,7 +48,7 @@ class Informer {
   #version = null;
   /** The pages received so far of an incomplete list. */
   #partialList = null;
-  #pendingFrame = 0;
+  #notifying = false;
 
   constructor(path, query, { table, watch }) {
     this.path = path;
@@ -194,13 +196,20 @@ class Informer {
     }
   }
 
-  /** Notifies listeners at most once per frame. */
+  /** Notifies listeners at most once per frame. Rendering visits every entry, so a long list waits longer. */
   #notify() {
-    if (!this.#pendingFrame) {
-      this.#pendingFrame = requestAnimationFrame(() => {
-        this.#pendingFrame = 0;
-        this.listeners.forEach(listener => listener());
-      });
+    if (!this.#notifying) {
+      this.#notifying = true;
+      const render = () =>
+        requestAnimationFrame(() => {
+          this.#notifying = false;
+          this.listeners.forEach(listener => listener());
+        });
+      if (this.entries.size > LONG_LIST) {
+        setTimeout(render, this.entries.size / ENTRIES_PER_MS);
+      } else {
+        render();
+      }
     }
   }
 }

@@ -67,10 +67,11 @@ public final class SimulatedNodesComponent implements Component {
         var nodes = stop.own(new SimulatedNodes(names, Map.of(), family, informers, context));
         stop.add(informers);
         deleteSurplusNodes(connection.client());
-        nodes.register(true);
+        nodes.register(index ->
+                SimulatedNodes.podCidrs(SimulatedNodes.podRange(names.size()), family, index));
         if (script != null) {
             nodes.runPods();
-            nodes.adoptDescribedNodes();
+            nodes.adoptDescribedNodes(name -> false);
         }
 
         informers.start();

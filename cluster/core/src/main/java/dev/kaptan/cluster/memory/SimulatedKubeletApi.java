@@ -41,7 +41,8 @@ import java.util.regex.Pattern;
  *
  * @param nodes returns the nodes that run
  */
-record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, InstantSource clock)
+public record SimulatedKubeletApi(
+        Supplier<SimulatedNodes> nodes, PodScript script, InstantSource clock)
         implements BackendForwarder {
 
     private static final Pattern DIRECTORY =
@@ -57,6 +58,11 @@ record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, Ins
 
     @Override
     public void forward(ApiResponse target, Exchange exchange) throws IOException {
+        if (target instanceof ApiResponse.Proxy proxy) {
+            exchange.setContentType("application/json");
+            exchange.out().write(confirmation(proxy, exchange.method()));
+            return;
+        }
         if (!(target instanceof ApiResponse.NodeStream stream)) {
             throw unsupported("there is no server to forward to");
         }
@@ -65,7 +71,9 @@ record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, Ins
         } else if (WebSocketProtocols.isUpgradeRequest(exchange)) {
             sendResult(exec(stream), exchange);
         } else {
-            throw unsupported("only exec over WebSocket is supported, and it needs a script");
+            throw unsupported(
+                    "exec, attach and port-forward need a real container, or a test's script over"
+                        + " WebSocket");
         }
     }
 
@@ -178,11 +186,18 @@ record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, Ins
 
     /** Returns the response to a request that a real API server might have forwarded. */
     static ApiResponse respondTo(ApiResponse response, String method) {
-        return response instanceof ApiResponse.Proxy target ? proxy(target, method) : response;
+        return response instanceof ApiResponse.Proxy target
+                ? new ApiResponse.Document(
+                        200,
+                        "application/json",
+                        ApiResponse.Content.of(confirmation(target, method)),
+                        List.of(),
+                        Map.of())
+                : response;
     }
 
     /** Confirms the provisioner's requests for volume directories, without creating any. */
-    private static ApiResponse.Document proxy(ApiResponse.Proxy target, String method) {
+    private static byte[] confirmation(ApiResponse.Proxy target, String method) {
         var path = DIRECTORY.matcher(target.path());
         if (target.nodeName() == null || !path.matches()) {
             throw unsupported("there is no server to proxy to");
@@ -191,12 +206,7 @@ record SimulatedKubeletApi(Supplier<SimulatedNodes> nodes, PodScript script, Ins
                 method.equals("PUT")
                         ? "{\"path\":\"/var/lib/simulated" + path.group(1) + "\",\"ready\":true}"
                         : "{}";
-        return new ApiResponse.Document(
-                200,
-                "application/json",
-                ApiResponse.Content.of(json.getBytes(StandardCharsets.UTF_8)),
-                List.of(),
-                Map.of());
+        return json.getBytes(StandardCharsets.UTF_8);
     }
 
     static ApiException unsupported(String why) {

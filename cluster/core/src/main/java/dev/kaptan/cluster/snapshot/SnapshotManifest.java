@@ -2,6 +2,7 @@ package dev.kaptan.cluster.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
@@ -47,15 +48,12 @@ public record SnapshotManifest(
 
     private static final int FORMAT = 1;
 
-    /** The most nodes that a cluster runs on one host. */
-    public static final int MAX_NODES = 50;
-
     /** Checks the values, which may come from a hostile file. */
     public SnapshotManifest {
         if (nodeName != null && !nodeName.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
             throw new IllegalArgumentException("its node name is invalid");
         }
-        if (nodes < 1 || nodes > (nodeName == null ? MAX_NODES : 1)) {
+        if (nodes < 1 || nodes > (nodeName == null ? SimulatedNodes.MAX_NODES : 1)) {
             throw new IllegalArgumentException("it cannot have " + nodes + " nodes");
         }
         options = Map.copyOf(options);

@@ -158,12 +158,17 @@ public final class StandaloneCluster implements Backend {
                         : new SharedHostNetwork();
         var shared = new NodeAgentComponent.Shared(settings, clients, gateway, runtime, host);
         var processes = new ArrayList<Component>();
-        for (int i = 0; i < options.nodes(); i++) {
+        for (int i = 0; i < options.agents(); i++) {
             if (options.isInNamespace(i)) {
                 processes.add(new NodeAgentProcess(options, i, this::stopTime));
             } else {
                 agents.add(new NodeAgentComponent(shared, i));
             }
+        }
+        // The hosts of a control plane would each simulate the same Nodes.
+        if (options.controlPlane() == null) {
+            processes.add(
+                    new AgentlessNodesComponent(options, clients, gateway.endpoints(), clock()));
         }
         return Stream.concat(agents.stream(), processes.stream()).toList();
     }
@@ -173,6 +178,7 @@ public final class StandaloneCluster implements Backend {
         var kubeconfig =
                 switch (component.name()) {
                     case "kubelet" -> "kubelet-" + component.host() + ".conf";
+                    case AgentlessNodesComponent.NAME -> "kubeconfig";
                     case SchedulerSettings.COMPONENT -> "scheduler.conf";
                     default -> "controller-manager.conf";
                 };
@@ -202,7 +208,9 @@ public final class StandaloneCluster implements Backend {
     public ServiceSetup<ControllerSettings> controllerManager() throws IOException {
         var properties = settings.controllers();
         return new ServiceSetup<>(
-                properties.settings(),
+                properties
+                        .settings()
+                        .withSimulatedNodes(name -> gateway.endpoints().simulatorOf(name) != null),
                 properties.election(),
                 new StatusPort(ControllerManagerComponent.NAME, ServiceSettings.CONTROLLERS_PORT));
     }
@@ -302,7 +310,7 @@ public final class StandaloneCluster implements Backend {
         return agents().map(NodeAgent::extraShutdownTimeout)
                 .findFirst()
                 .orElse(Duration.ZERO)
-                .multipliedBy(options.nodes());
+                .multipliedBy(options.agents());
     }
 
     private Stream<NodeAgent> agents() {

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
@@ -213,7 +214,12 @@ public record ClusterNetworkSelector(
                 allocator.choose(
                         etcd,
                         config.cidr(ClusterSetting.SERVICE_CIDR),
-                        host.reserving(List.of(engine.nodeRanges())));
+                        host.reserving(
+                                List.of(
+                                        engine instanceof NodeEngine.Simulated
+                                                ? SimulatedNodes.podRange(
+                                                        config.number(ClusterSetting.NODES))
+                                                : engine.podRange())));
         if (chosen.family() != family && etcd != null) {
             throw new IllegalArgumentException(
                     "the cluster in --etcd-servers has IPv6 Services, which kaptan up does not"

@@ -1,6 +1,8 @@
 package dev.kaptan.standalone.config;
 
-import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import static dev.kaptan.standalone.datadir.DataDirectoryLayout.MAX_AGENTS;
+
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
@@ -31,7 +33,7 @@ import java.util.stream.IntStream;
  * @param port the API server's port on loopback
  * @param statePort the loopback port of the state service's first member
  * @param stateMembers the number of state service members: 1, 3 or 5
- * @param nodes the number of node agents on the local container engine
+ * @param nodes the number of nodes on this host
  * @param engine the container engine of the nodes
  * @param services the Service address ranges
  * @param etcd an external etcd; null to run the built-in store
@@ -61,7 +63,6 @@ public record ClusterOptions(
     public static final int DEFAULT_PORT = 6443;
     public static final int DEFAULT_STATE_PORT = 2379;
 
-    public static final int MAX_NODES = SnapshotManifest.MAX_NODES;
     private static final boolean LINUX = Platform.current().isContainerHost();
 
     public ClusterOptions {
@@ -71,9 +72,11 @@ public record ClusterOptions(
             throw new IllegalArgumentException(
                     "--state-members must be 1, 3 or 5, not " + stateMembers);
         }
-        if (nodes < 1 || nodes > MAX_NODES) {
+        boolean simulatesMore = engine instanceof NodeEngine.Simulated && advertiseAddress == null;
+        if (nodes < 1 || nodes > (simulatesMore ? SimulatedNodes.MAX_NODES : MAX_AGENTS)) {
             throw new IllegalArgumentException(
-                    "--nodes must be between 1 and " + MAX_NODES + ", not " + nodes);
+                    "--nodes must be between 1 and %d, or %d with --engine simulated on a single host, not %d"
+                            .formatted(MAX_AGENTS, SimulatedNodes.MAX_NODES, nodes));
         }
         if (advertiseAddress != null && !isReachable(advertiseAddress)) {
             throw new IllegalArgumentException(
@@ -213,6 +216,23 @@ public record ClusterOptions(
         return controlPlane != null && controlPlane.node() != null
                 ? controlPlane.node()
                 : ClusterMetadata.read(dataDirectory).nodeName();
+    }
+
+    /** Returns how many of the nodes, counting from the first, have an agent. */
+    public int agents() {
+        return Math.min(nodes, MAX_AGENTS);
+    }
+
+    /** Returns the names of the nodes that have no agent. */
+    public List<String> agentlessNodeNames() {
+        return nodeNames().stream().skip(agents()).toList();
+    }
+
+    /** Returns the range from which Nodes get their Pod CIDRs. */
+    public IpPrefix podCidrPool() {
+        return engine instanceof NodeEngine.Simulated
+                ? SimulatedNodes.podRange(nodes)
+                : engine.podRange();
     }
 
     public List<String> nodeNames() {

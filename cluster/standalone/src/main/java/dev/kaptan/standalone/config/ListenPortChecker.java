@@ -45,7 +45,7 @@ public final class ListenPortChecker {
         }
         add(options.offsetPort(10257), "the controller health endpoint", "--port");
         add(options.offsetPort(10259), "the scheduler health endpoint", "--port");
-        for (int i = 0; i < options.nodes() && (i == 0 || !options.allowsSeparateNodes()); i++) {
+        for (int i = 0; i < options.agents() && (i == 0 || !options.allowsSeparateNodes()); i++) {
             add(options.agentPort(i), "the agent of " + options.nodeNames().get(i), "--port");
         }
     }

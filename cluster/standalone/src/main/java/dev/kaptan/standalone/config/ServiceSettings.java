@@ -293,7 +293,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                                         ControllerProperties::clusterCidr,
                                         options.services()
                                                 .family()
-                                                .podRanges(options.engine().nodeRanges()))
+                                                .podRanges(options.podCidrPool()))
                                 .set(
                                         ControllerProperties::loadBalancerCidr,
                                         options.services().loadBalancerRanges())

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.File;
@@ -31,6 +32,9 @@ public record DataDirectoryLayout(Path directory) {
                     "token-webhook.yaml",
                     "lost+found");
 
+    /** The most node agents on one host. Further nodes are simulated without an agent (ADR 128). */
+    public static final int MAX_AGENTS = 50;
+
     /** The directories of the store's members. */
     public static final List<String> STORES =
             List.of("state", "state-2", "state-3", "state-4", "state-5");
@@ -49,6 +53,7 @@ public record DataDirectoryLayout(Path directory) {
                     "lock",
                     ClusterMetadata.NAME,
                     "network.conf",
+                    "node-count",
                     "restore-committed",
                     "scheduler.conf",
                     "shared-keys",
@@ -263,16 +268,33 @@ public record DataDirectoryLayout(Path directory) {
         return Files.exists(file.resolveSibling(DataDirectoryMarker.MARKER));
     }
 
-    /**
-     * Returns the number of nodes with a kubeconfig in this directory, counting up from {@code
-     * node-1}.
-     */
+    /** Returns the number of nodes that the cluster has, counting up from {@code node-1}. */
     public int nodes() {
         int count = 0;
         while (Files.exists(directory.resolve(kubeconfigOf("node-" + (count + 1))))) {
             count++;
         }
-        return count;
+        try {
+            return count < MAX_AGENTS
+                    ? count
+                    : Math.clamp(
+                            Integer.parseInt(
+                                    Files.readString(directory.resolve("node-count")).strip()),
+                            count,
+                            SimulatedNodes.MAX_NODES);
+        } catch (IOException | NumberFormatException none) {
+            return count;
+        }
+    }
+
+    /** Records the number of nodes, if some have no agent, and therefore no kubeconfig to count. */
+    public void recordNodes(int count) throws IOException {
+        var file = directory.resolve("node-count");
+        if (count > MAX_AGENTS) {
+            DurableFiles.write(file, count + "\n");
+        } else {
+            Files.deleteIfExists(file);
+        }
     }
 
     /** Deletes the credentials of a node that was removed. */

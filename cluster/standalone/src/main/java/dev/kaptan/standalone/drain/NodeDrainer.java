@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,8 +120,7 @@ public record NodeDrainer(
         int fewest = Integer.MAX_VALUE;
         for (var pods = podsToEvict(nodes); !pods.isEmpty(); pods = podsToEvict(nodes)) {
             if (fewest == Integer.MAX_VALUE) {
-                progress.accept(
-                        "Draining %s: %d Pods".formatted(String.join(", ", nodes), pods.size()));
+                progress.accept("Draining %s: %d Pods".formatted(describe(nodes), pods.size()));
             }
             fewest = Math.min(fewest, pods.size());
             var rejections = pods.stream().map(this::evict).flatMap(Optional::stream).toList();
@@ -160,16 +160,23 @@ public record NodeDrainer(
                         "a PodDisruptionBudget does not allow the eviction of Pod " + name(pod));
     }
 
+    /** Names consecutive nodes for the user. */
+    public static String describe(List<String> nodes) {
+        return nodes.size() > 5
+                ? nodes.getFirst() + " to " + nodes.getLast()
+                : String.join(", ", nodes);
+    }
+
+    /** Returns the Pods that are bound to any of the nodes. */
+    public static List<Pod> podsOn(KubernetesClient client, List<String> nodes) {
+        var names = new HashSet<>(nodes);
+        return client.pods().inAnyNamespace().list().getItems().stream()
+                .filter(pod -> names.contains(pod.getSpec().getNodeName()))
+                .toList();
+    }
+
     private List<Pod> podsToEvict(List<String> nodes) {
-        return nodes.stream()
-                .flatMap(node ->
-                        client
-                                .pods()
-                                .inAnyNamespace()
-                                .withField("spec.nodeName", node)
-                                .list()
-                                .getItems()
-                                .stream())
+        return podsOn(client, nodes).stream()
                 .filter(pod -> !pod.getMetadata().getAnnotations().containsKey(MIRROR_POD))
                 .filter(pod -> !controllerKind(pod).equals(Optional.of("DaemonSet")))
                 .filter(pod ->

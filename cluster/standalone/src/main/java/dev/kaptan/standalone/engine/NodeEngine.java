@@ -1,6 +1,5 @@
 package dev.kaptan.standalone.engine;
 
-import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.cri.CriRuntime;
@@ -17,11 +16,6 @@ public sealed interface NodeEngine {
 
     /** Returns the cluster's Pod CIDR. */
     IpPrefix podRange();
-
-    /** Returns the range from which Nodes get their Pod CIDRs. */
-    default IpPrefix nodeRanges() {
-        return podRange();
-    }
 
     /**
      * Connects to the engine as one of its nodes; returns null for simulated nodes.
@@ -96,12 +90,6 @@ public sealed interface NodeEngine {
         @Override
         public IpPrefix podRange() {
             return Docker.POD_RANGE;
-        }
-
-        /** Nothing is routed, so the range can be large enough for 1,024 Nodes. */
-        @Override
-        public IpPrefix nodeRanges() {
-            return IpPrefix.parseSubnet(SimulatedNodes.POD_RANGE);
         }
     }
 

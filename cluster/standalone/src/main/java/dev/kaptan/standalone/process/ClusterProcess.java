@@ -381,6 +381,10 @@ public final class ClusterProcess {
         new VolumeData(directory.path()).replacer().finish();
         new RestoredStoreAdapter(options).adapt();
         var pki = certificates(directory);
+        var layout = new DataDirectoryLayout(directory.path());
+        if (options.nodes() > layout.nodes()) {
+            layout.recordNodes(options.nodes());
+        }
         stop.installShutdownHook();
         return pki;
     }
@@ -415,7 +419,7 @@ public final class ClusterProcess {
     }
 
     private static List<CertificateSubjects.Node> nodes(ClusterOptions options) {
-        return IntStream.range(0, options.nodes())
+        return IntStream.range(0, options.agents())
                 .mapToObj(i ->
                         new CertificateSubjects.Node(
                                 options.nodeNames().get(i),

@@ -55,6 +55,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             "it has not reported its status since startup, see kaptan logs";
     private static final int MAX_TIMEOUT_FACTOR = 10;
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
+    private static final int MAX_NAMED = 5;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** The kubelet's NotReady message while the Pod network is not ready. */
@@ -182,7 +183,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         int reported = -1;
         long messages = 0;
         while (!deadline.isExceeded(reported, timeout.get())) {
+            long polled = System.nanoTime();
             last = poll(client, options, start);
+            var pollTime = Duration.ofNanos(System.nanoTime() - polled);
             reported = Math.max(reported, last.map(found -> found.nodes().size()).orElse(-1));
             if ((System.nanoTime() - begin) / REPORT_INTERVAL.toNanos() > messages) {
                 messages++;
@@ -199,7 +202,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                                     && !options.engine().mayBeRunning())) {
                 return last.get();
             }
-            Thread.sleep(POLL_INTERVAL);
+            // Listing thousands of Nodes must not take the CPU from their registration.
+            Thread.sleep(
+                    names.size() > options.agents() ? pollTime.multipliedBy(5) : POLL_INTERVAL);
         }
         return last.map(found -> found.withUnreported(names))
                 .orElseThrow(() ->
@@ -236,7 +241,11 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                                             .runs(ControllerManager.SERVICE_ACCOUNT_CONTROLLER)
                                     && !hasDefaultServiceAccount(client))
                     ? Optional.empty()
-                    : Optional.of(since(start, client.nodes().list().getItems()));
+                    : Optional.of(
+                            since(
+                                    start,
+                                    client.nodes().list().getItems(),
+                                    Set.copyOf(options.agentlessNodeNames())));
         } catch (KubernetesClientException e) {
             return Optional.empty();
         }
@@ -288,10 +297,20 @@ public record ClusterReadiness(List<NodeReport> nodes) {
      * seconds.
      */
     public static ClusterReadiness since(Instant start, List<Node> nodes) {
+        return since(start, nodes, Set.of());
+    }
+
+    /**
+     * @param agentless the nodes that do not report again after a restart
+     */
+    private static ClusterReadiness since(Instant start, List<Node> nodes, Set<String> agentless) {
         var second = start.truncatedTo(ChronoUnit.SECONDS);
         return of(
                 nodes.stream()
-                        .filter(node -> !heartbeat(node).isBefore(second) && !isStatusUnknown(node))
+                        .filter(node ->
+                                !heartbeat(node).isBefore(second)
+                                        || agentless.contains(node.getMetadata().getName()))
+                        .filter(node -> !isStatusUnknown(node))
                         .filter(node ->
                                 !NetworkRulesCondition.isPending(node.getStatus().getConditions()))
                         .toList());
@@ -325,7 +344,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
      */
     public ClusterReadiness withOtherHosts(KubernetesClient client) {
         try {
-            var known = Set.copyOf(names());
+            var known = names();
             var others =
                     of(client.nodes().list().getItems()).nodes().stream()
                             .filter(node -> !known.contains(node.name()));
@@ -347,9 +366,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     private ClusterReadiness withUnreported(List<String> expected) {
+        var known = names();
         var silent =
                 expected.stream()
-                        .filter(name -> !names().contains(name))
+                        .filter(name -> !known.contains(name))
                         .map(name ->
                                 new NodeReport(name, false, NO_STATUS_REASON, false, "", "", ""));
         return new ClusterReadiness(Stream.concat(nodes.stream(), silent).toList());
@@ -362,11 +382,19 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
     /** Returns why any of these nodes is not ready, in one line; empty if they all are. */
     public Optional<String> failure(List<String> local) {
-        return nodes.stream()
-                .filter(node -> !node.ready() && local.contains(node.name()))
+        var failed =
+                nodes.stream()
+                        .filter(node -> !node.ready() && local.contains(node.name()))
+                        .toList();
+        var others =
+                failed.size() > MAX_NAMED
+                        ? "; and %d more".formatted(failed.size() - MAX_NAMED)
+                        : "";
+        return failed.stream()
+                .limit(MAX_NAMED)
                 .map(NodeReport::notReady)
                 .reduce((first, second) -> first + "; " + second)
-                .map(NOT_READY::concat);
+                .map(named -> NOT_READY + named + others);
     }
 
     /**
@@ -385,8 +413,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         }
     }
 
-    private List<String> names() {
-        return nodes.stream().map(NodeReport::name).toList();
+    private Set<String> names() {
+        return nodes.stream().map(NodeReport::name).collect(Collectors.toSet());
     }
 
     /**

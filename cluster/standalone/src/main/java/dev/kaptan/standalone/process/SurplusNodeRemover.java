@@ -50,7 +50,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
                 .drain(nodes)
                 .map(reason ->
                         "kaptan: cannot remove %s: %s%n"
-                                .formatted(String.join(", ", nodes), reason));
+                                .formatted(NodeDrainer.describe(nodes), reason));
     }
 
     private Optional<String> findUserData() {
@@ -76,7 +76,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
         var data = findUserData();
         if (data.isPresent()) {
             throw new IOException(
-                    "cannot remove %s: %s".formatted(String.join(", ", nodes), data.get()));
+                    "cannot remove %s: %s".formatted(NodeDrainer.describe(nodes), data.get()));
         }
         for (var node : nodes) {
             var containers = new StoppedNodeCleaner(options.dataDirectory(), node);
@@ -91,18 +91,16 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
             return "";
         }
         try {
+            var layout = new DataDirectoryLayout(options.dataDirectory());
+            nodes.reversed().forEach(node -> client.nodes().withName(node).delete());
+            // Force-delete the remaining DaemonSet Pods, whose containers are already removed.
+            NodeDrainer.podsOn(client, nodes)
+                    .forEach(pod -> client.resource(pod).withGracePeriod(0).delete());
+            layout.recordNodes(options.nodes());
             for (var node : nodes.reversed()) {
-                client.nodes().withName(node).delete();
-                // Force-delete the remaining DaemonSet Pods, whose containers are already removed.
-                client.pods()
-                        .inAnyNamespace()
-                        .withField("spec.nodeName", node)
-                        .list()
-                        .getItems()
-                        .forEach(pod -> client.resource(pod).withGracePeriod(0).delete());
-                new DataDirectoryLayout(options.dataDirectory()).deleteCredentials(node);
+                layout.deleteCredentials(node);
             }
-            return "  drained and removed: %s%n".formatted(String.join(", ", nodes));
+            return "  drained and removed: %s%n".formatted(NodeDrainer.describe(nodes));
         } catch (KubernetesClientException e) {
             return "kaptan: cannot delete a drained node yet: %s%n".formatted(FailureMessage.of(e));
         }

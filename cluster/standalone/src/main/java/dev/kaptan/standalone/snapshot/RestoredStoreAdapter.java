@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -134,15 +135,16 @@ public record RestoredStoreAdapter(ClusterOptions options) {
             moveServices(objects, new ServiceNetwork(origin.serviceCidr(), origin.family()));
         }
         if (copy) {
+            var local = Set.copyOf(options.nodeNames());
             objects.edit(
                     "pods/",
                     pod -> {
-                        if (isLocal(pod)) {
+                        if (isLocal(pod, local)) {
                             resetStatus(pod);
                         }
                     });
             if (options.engine() instanceof NodeEngine.Docker) {
-                renewPodUids(objects);
+                renewPodUids(objects, local);
             }
         }
     }
@@ -151,7 +153,7 @@ public record RestoredStoreAdapter(ClusterOptions options) {
     private void releasePodRanges(StoredObjects objects, boolean copy) {
         var ranges =
                 IpPrefix.parseOnePerFamily(
-                        options.services().family().podRanges(options.engine().nodeRanges()));
+                        options.services().family().podRanges(options.podCidrPool()));
         objects.edit(
                 "minions/",
                 node -> {
@@ -182,9 +184,9 @@ public record RestoredStoreAdapter(ClusterOptions options) {
         objects.delete("ipaddresses/"); // the API server records the Services' new ones
     }
 
-    private boolean isLocal(ObjectNode pod) {
+    private static boolean isLocal(ObjectNode pod, Set<String> local) {
         var node = Json.text(pod, "spec", "nodeName");
-        return node.isEmpty() || options.nodeNames().contains(node);
+        return node.isEmpty() || local.contains(node);
     }
 
     /** Lets a Pod start again. Its containers and its IP belong to the original cluster. */
@@ -204,12 +206,12 @@ public record RestoredStoreAdapter(ClusterOptions options) {
     }
 
     /** Clusters that share a Docker engine tell their containers apart only by these UIDs. */
-    private void renewPodUids(StoredObjects objects) {
+    private void renewPodUids(StoredObjects objects, Set<String> local) {
         var renewed = new HashMap<String, String>();
         objects.edit(
                 "pods/",
                 pod -> {
-                    if (isLocal(pod)) {
+                    if (isLocal(pod, local)) {
                         renewed.put(
                                 Json.text(pod, "metadata", "uid"), UUID.randomUUID().toString());
                     }

@@ -2,13 +2,13 @@ package dev.kaptan.standalone.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.store.StoredObjects;
 import dev.kaptan.standalone.volumes.VolumeData;
@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -139,8 +140,9 @@ public record SavedCluster(
                 nodes.stream()
                         .map(node -> StoredObjects.key(node).replaceFirst(".*/", ""))
                         .toList();
+        var known = Set.copyOf(names);
         int count = 0;
-        while (count < ClusterOptions.MAX_NODES && names.contains("node-" + (count + 1))) {
+        while (count < SimulatedNodes.MAX_NODES && known.contains("node-" + (count + 1))) {
             count++;
         }
         var podCidr =

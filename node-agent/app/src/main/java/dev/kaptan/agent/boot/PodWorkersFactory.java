@@ -88,7 +88,8 @@ record PodWorkersFactory(
                                 PodWorkerMetrics.startTimer(context.meters())::record,
                                 properties.syncFrequency(),
                                 properties.addresses(),
-                                context.clock()),
+                                context.clock(),
+                                PodWorkerContext.unlimited()),
                         base.threads);
         probeResults.setWorkers(workers);
         host.configWatcher.onChange(workers::retryConfigErrors);

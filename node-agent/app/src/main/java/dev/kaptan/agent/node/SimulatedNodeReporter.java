@@ -47,20 +47,21 @@ public final class SimulatedNodeReporter {
      * Creates the Node as Ready, or reports an existing one as Ready.
      *
      * @param podCidrs empty to let the controller manager assign them
+     * @return the stored Node
      */
-    public void register(List<String> podCidrs) {
+    public Node register(List<String> podCidrs) {
         var node = factory.initialNode(observed, clock.instant());
         if (!podCidrs.isEmpty()) {
             node.getSpec().setPodCIDR(podCidrs.getFirst());
             node.getSpec().setPodCIDRs(podCidrs);
         }
         try {
-            client.resource(node).create();
+            return client.resource(node).create();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }
-            reportReady();
+            return patchConditions(readyConditions());
         }
     }
 
@@ -112,11 +113,11 @@ public final class SimulatedNodeReporter {
     }
 
     /** Sends no resourceVersion, because the node controller updates the Node at the same time. */
-    private void patchConditions(List<NodeCondition> conditions) {
+    private Node patchConditions(List<NodeCondition> conditions) {
         var patch =
                 client.getKubernetesSerialization()
                         .asJson(Map.of("status", Map.of("conditions", conditions)));
-        client.nodes()
+        return client.nodes()
                 .withName(name)
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch);

@@ -10,6 +10,7 @@ import dev.kaptan.helpers.net.ClusterIpFamily;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,25 +27,26 @@ final class SimulatedNode implements NodeSource {
     private static final int MAX_PODS = 110;
 
     private final String name;
-    private final List<String> podCidrs;
+
     private final List<String> addresses;
     private final SimulationContext context;
     private final Store<Node> nodes;
     private final Store<Pod> pods;
     private final SimulatedNodeReporter reporter;
+    private volatile List<String> podCidrs = List.of();
+    private volatile boolean registered;
     private @Nullable SimulatedKubelet kubelet;
     private boolean connected = true;
 
     SimulatedNode(
             String name,
             Map<String, String> labels,
-            List<String> podCidrs,
             ClusterIpFamily family,
             Store<Node> nodes,
             Store<Pod> pods,
             SimulationContext context) {
         this.name = name;
-        this.podCidrs = podCidrs;
+
         this.addresses = family.select(ADDRESS, "::1");
         this.nodes = nodes;
         this.pods = pods;
@@ -64,8 +66,31 @@ final class SimulatedNode implements NodeSource {
                         context.client(), settings, ContainerSimulator.NODE, context.clock());
     }
 
-    void register(boolean withPodCidr) {
-        reporter.register(withPodCidr ? podCidrs : List.of());
+    /** Sets the ranges of its Pods' addresses. It cannot run a Pod before. */
+    void setPodCidrs(List<String> cidrs) {
+        podCidrs = List.copyOf(cidrs);
+    }
+
+    boolean hasPodCidrs() {
+        return !podCidrs.isEmpty();
+    }
+
+    /**
+     * Registers once, and returns whether it has done so now. An existing Node keeps its Pod CIDRs.
+     */
+    boolean register(List<String> cidrs) {
+        if (registered) {
+            return false;
+        }
+        var known = nodes.get(null, name);
+        var stored =
+                (known != null && Readiness.isNodeReady(known) ? known : reporter.register(cidrs))
+                        .getSpec();
+        if (stored != null && !stored.getPodCIDRs().isEmpty()) {
+            setPodCidrs(stored.getPodCIDRs());
+        }
+        registered = true;
+        return true;
     }
 
     void adopt(Node described) {

@@ -9,13 +9,18 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.helpers.net.Ipv6Ranges;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.service.concurrent.Futures;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.util.List;
@@ -23,10 +28,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Up to 1,024 simulated nodes that share one client and its informers. Thread-safe. */
+/** Up to 5,000 simulated nodes that share one client and its informers. Thread-safe. */
 public final class SimulatedNodes implements AutoCloseable {
 
     /** The range from which each node takes a /24 for its Pods. */
@@ -35,7 +44,16 @@ public final class SimulatedNodes implements AutoCloseable {
     /** The range from which each node takes a /64 for its Pods. */
     public static final String IPV6_POD_RANGE = "fd00:10:244::/54";
 
-    public static final int MAX_NODES = 1024;
+    /** How many nodes {@link #POD_RANGE} has a subnet for. */
+    public static final int NODES_IN_POD_RANGE = 1024;
+
+    /** Upstream's limit for a cluster. */
+    public static final int MAX_NODES = 5000;
+
+    private static final String LARGE_POD_RANGE = "10.224.0.0/11";
+    private static final int PARALLEL_REGISTRATIONS = 16;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    private static final Logger LOG = LoggerFactory.getLogger(SimulatedNodes.class);
 
     /**
      * With the value {@code true}, this label asks for a Node to be simulated as it is described.
@@ -47,8 +65,12 @@ public final class SimulatedNodes implements AutoCloseable {
             List.of("configmaps", "secrets", "persistentvolumeclaims");
 
     private final SharedInformers informers;
-    private final Store<Pod> pods;
+    private final List<String> names;
     private final Map<String, SimulatedNode> nodes = new ConcurrentSkipListMap<>();
+    private final AtomicBoolean runsPods = new AtomicBoolean();
+
+    /** Null until there is a node, so that a cluster without any does not index its Pods. */
+    private volatile @Nullable Store<Pod> pods;
 
     /** The UIDs of the adopted Nodes, by name. */
     private final Map<String, String> described = new ConcurrentHashMap<>();
@@ -60,7 +82,7 @@ public final class SimulatedNodes implements AutoCloseable {
      * Creates the nodes without any request. The caller starts the informers.
      *
      * @param labels labels of every Node, in addition to the well-known ones
-     * @throws IllegalArgumentException if there are more than 1,024 names
+     * @throws IllegalArgumentException if there are more than 5,000 names
      */
     public SimulatedNodes(
             List<String> names,
@@ -70,44 +92,88 @@ public final class SimulatedNodes implements AutoCloseable {
             SimulationContext context) {
         if (names.size() > MAX_NODES) {
             throw new IllegalArgumentException(
-                    "at most 1024 nodes can be simulated, not " + names.size());
+                    "at most %d nodes can be simulated, not %d".formatted(MAX_NODES, names.size()));
         }
         this.informers = informers;
         this.family = family;
         this.context = context;
-        pods =
-                informers
-                        .of(Pod.class)
-                        .index(CacheIndex.podsByNode())
-                        .index(
-                                new CacheIndex<>(
-                                        SimulatedNode.PODS_BY_UID,
-                                        pod -> List.of(PodAccessors.uid(pod))))
-                        .store();
-        var objects = informers.of(Node.class).store();
-        for (var name : names) {
-            var podCidrs =
-                    family.select(
-                            IpPrefix.parse(POD_RANGE).subnet(24, nodes.size()).toString(),
-                            IpPrefix.parse(IPV6_POD_RANGE).subnet(64, nodes.size()).toString());
-            nodes.put(
-                    name,
-                    new SimulatedNode(name, labels, podCidrs, family, objects, pods, context));
+        this.names = List.copyOf(names);
+        names.forEach(name -> nodes.put(name, newNode(name, labels)));
+    }
+
+    /** Returns the range that has a /24 for each of that many nodes. */
+    public static IpPrefix podRange(int nodes) {
+        return IpPrefix.parseSubnet(nodes > NODES_IN_POD_RANGE ? LARGE_POD_RANGE : POD_RANGE);
+    }
+
+    private SimulatedNode newNode(String name, Map<String, String> labels) {
+        return new SimulatedNode(
+                name, labels, family, informers.of(Node.class).store(), pods(), context);
+    }
+
+    private Store<Pod> pods() {
+        var store = pods;
+        if (store == null) {
+            store =
+                    informers
+                            .of(Pod.class)
+                            .index(CacheIndex.podsByNode())
+                            .index(
+                                    new CacheIndex<>(
+                                            SimulatedNode.PODS_BY_UID,
+                                            pod -> List.of(PodAccessors.uid(pod))))
+                            .store();
+            pods = store;
         }
+        return store;
+    }
+
+    /** Returns the Pod CIDRs at an index of a range from {@link #podRange}, one for each family. */
+    public static List<String> podCidrs(IpPrefix range, ClusterIpFamily family, int index) {
+        return family.select(
+                range.subnet(24, index).toString(),
+                Ipv6Ranges.ofPods(range).subnet(64, index).toString());
     }
 
     /**
-     * Creates the Node objects.
+     * Creates the Node objects, or reports them as Ready.
      *
-     * @param withPodCidrs whether to set {@code spec.podCIDR}, which requires that the cluster's
-     *     Pod CIDR is {@link #POD_RANGE}
+     * @param podCidrs returns those of a new Node by the index of its name. A node without any
+     *     learns the controller manager's in {@link #adoptDescribedNodes}
+     * @throws KubernetesClientException if a request fails; another call continues with the
+     *     remaining nodes
      */
-    public void register(boolean withPodCidrs) {
-        nodes.values().forEach(node -> node.register(withPodCidrs));
+    public void register(IntFunction<List<String>> podCidrs) {
+        // A few nodes register in order, so that a test sees the same history each time.
+        int lanes = Math.min(1 + names.size() / 100, PARALLEL_REGISTRATIONS);
+        Futures.forEachConcurrently(
+                IntStream.range(0, lanes).boxed().toList(),
+                lane -> register(lane, lanes, podCidrs));
+    }
+
+    private void register(int first, int step, IntFunction<List<String>> podCidrs) {
+        KubernetesClientException failure = null;
+        for (int i = first;
+                i < names.size() && !Thread.currentThread().isInterrupted();
+                i += step) {
+            try {
+                if (node(names.get(i)).register(podCidrs.apply(i))) {
+                    wakePods(names.get(i));
+                }
+            } catch (KubernetesClientException e) {
+                failure = e; // a webhook may refuse only this node
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Runs the Pods that are bound to the nodes, from now on. */
     public void runPods() {
+        if (nodes.isEmpty() || runsPods.getAndSet(true)) {
+            return;
+        }
         informers.of(Pod.class).handle(InformerEventHandler.onAny(this::onPodChange));
         for (var resource : REFERENCED) {
             informers
@@ -116,29 +182,53 @@ public final class SimulatedNodes implements AutoCloseable {
         }
     }
 
-    /** Also simulates each Node that has the {@link #LABEL}, once it has a Pod CIDR (ADR 126). */
-    public void adoptDescribedNodes() {
-        // The timer's thread may block on requests, and keeps the changes in order.
+    /**
+     * Also simulates each Node that has the {@link #LABEL}, once it has a Pod CIDR (ADR 126).
+     *
+     * @param hasAgent tests by a Node's name whether something else runs its Pods; may send
+     *     requests
+     */
+    public void adoptDescribedNodes(Predicate<String> hasAgent) {
         informers
                 .of(Node.class)
                 .handle(
                         InformerEventHandler.onAny(node -> {
                             var name = node.getMetadata().getName();
-                            if (isDescribed(node) || described.containsKey(name)) {
-                                context.timers().after(Duration.ZERO, () -> syncDescribed(name));
+                            var known = nodes.get(name);
+                            if (described.containsKey(name)
+                                    || (known == null && isDescribed(node))) {
+                                syncLater(name, hasAgent, Duration.ZERO);
+                            } else if (known != null && !known.hasPodCidrs() && hasPodCidrs(node)) {
+                                start(known, node);
                             }
                         }));
     }
 
-    private static boolean isDescribed(Node node) {
-        return "true".equals(node.getMetadata().getLabels().get(LABEL))
-                && node.getSpec() != null
-                && !node.getSpec().getPodCIDRs().isEmpty();
+    /** The timer's thread may block on requests, and keeps the changes in order. */
+    private void syncLater(String name, Predicate<String> hasAgent, Duration delay) {
+        context.timers()
+                .after(
+                        delay,
+                        () -> {
+                            try {
+                                syncDescribed(name, hasAgent);
+                            } catch (KubernetesClientException e) {
+                                LOG.warn("Failed to simulate node {}: {}", name, e.getMessage());
+                                syncLater(name, hasAgent, RETRY_DELAY);
+                            }
+                        });
     }
 
-    private void syncDescribed(String name) {
-        var objects = informers.of(Node.class).store();
-        var object = objects.get(null, name);
+    private static boolean isDescribed(Node node) {
+        return "true".equals(node.getMetadata().getLabels().get(LABEL)) && hasPodCidrs(node);
+    }
+
+    private static boolean hasPodCidrs(Node node) {
+        return node.getSpec() != null && !node.getSpec().getPodCIDRs().isEmpty();
+    }
+
+    private void syncDescribed(String name, Predicate<String> hasAgent) {
+        var object = informers.of(Node.class).store().get(null, name);
         var known = nodes.get(name);
         if (known != null
                 && described.containsKey(name)
@@ -150,21 +240,31 @@ public final class SimulatedNodes implements AutoCloseable {
         if (object != null
                 && isDescribed(object)
                 && !nodes.containsKey(name)
-                && nodes.size() < MAX_NODES) {
-            var node =
-                    new SimulatedNode(
-                            name,
-                            Map.of(),
-                            object.getSpec().getPodCIDRs(),
-                            family,
-                            objects,
-                            pods,
-                            context);
+                && nodes.size() < MAX_NODES
+                && !hasAgent.test(name)) {
+            var node = newNode(name, Map.of());
             node.adopt(object);
             described.put(name, object.getMetadata().getUid());
             nodes.put(name, node);
-            pods.byIndex(CacheIndex.NODE, name).forEach(this::onPodChange);
+            runPods();
+            start(node, object);
         }
+    }
+
+    private void start(SimulatedNode node, Node object) {
+        node.setPodCidrs(object.getSpec().getPodCIDRs());
+        wakePods(object.getMetadata().getName());
+    }
+
+    private void wakePods(String node) {
+        if (runsPods.get()) {
+            pods().byIndex(CacheIndex.NODE, node).forEach(this::onPodChange);
+        }
+    }
+
+    /** Returns whether the Node with that name is one of these. */
+    public boolean simulates(String name) {
+        return nodes.containsKey(name);
     }
 
     private @Nullable SimulatedNode nodeOf(Pod pod) {
@@ -174,14 +274,14 @@ public final class SimulatedNodes implements AutoCloseable {
 
     private void onPodChange(Pod pod) {
         var node = nodeOf(pod);
-        if (node != null) {
+        if (node != null && node.hasPodCidrs()) {
             node.kubelet().wake(PodAccessors.uid(pod));
         }
     }
 
     /** Retries at once. A kubelet would wait for its backoff, which only slows a test down. */
     private void retryPendingPods(HasMetadata referenced) {
-        for (var pod : pods.inNamespace(referenced.getMetadata().getNamespace())) {
+        for (var pod : pods().inNamespace(referenced.getMetadata().getNamespace())) {
             var kubelet = kubeletOf(pod);
             if (kubelet != null && "Pending".equals(pod.getStatus().getPhase())) {
                 kubelet.retryConfigErrors(PodAccessors.uid(pod));
@@ -197,7 +297,7 @@ public final class SimulatedNodes implements AutoCloseable {
 
     /** Returns a Pod from the informer cache, or null. */
     public @Nullable Pod pod(String namespace, String name) {
-        return pods.get(namespace, name);
+        return pods().get(namespace, name);
     }
 
     /** Renews the Lease of every node. Without heartbeats, the node controller evicts the Pods. */

@@ -92,7 +92,8 @@ record SimulatedPodWorkersFactory(
                                 latency -> {},
                                 Duration.ZERO,
                                 addresses,
-                                context.clock()),
+                                context.clock(),
+                                context.syncPermits()),
                         threads);
         cache.onChange(workers::wake);
         return workers;

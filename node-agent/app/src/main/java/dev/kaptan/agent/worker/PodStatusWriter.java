@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -26,7 +27,8 @@ final class PodStatusWriter {
     /** Held during a write, so that an earlier status cannot overtake a later one. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    private volatile @Nullable Pod written;
+    /** The last write, until the informer has caught up with it. */
+    private final AtomicReference<@Nullable Pod> written = new AtomicReference<>();
 
     /** What the last status was generated from, while the worker executes the plan; or null. */
     private @Nullable PodStatusInput executing;
@@ -40,8 +42,12 @@ final class PodStatusWriter {
      * based on a stale Pod would revert the last write.
      */
     Pod newest(Pod cached) {
-        var last = written;
-        return last != null && version(last) > version(cached) ? last : cached;
+        var last = written.get();
+        if (last != null && version(last) > version(cached)) {
+            return last;
+        }
+        written.compareAndSet(last, null);
+        return cached;
     }
 
     private static long version(Pod pod) {
@@ -50,8 +56,9 @@ final class PodStatusWriter {
 
     /** Returns whether the status reached an existing Pod object. */
     boolean write(Pod pod, PodStatus status) {
-        written = context.api().updateStatus(pod, status);
-        return written != null;
+        var result = context.api().updateStatus(pod, status);
+        written.set(result);
+        return result != null;
     }
 
     /** Runs an action of the worker, during which {@link #writeProbeResults} has an effect. */

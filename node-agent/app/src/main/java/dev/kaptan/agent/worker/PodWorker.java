@@ -28,13 +28,18 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Syncs one Pod from when it is first seen until it is fully removed. */
-final class PodWorker implements Runnable {
+/**
+ * Syncs one Pod from when it is first seen until it is fully removed. It holds a thread only while
+ * it works or waits for a time, because a parked thread keeps its stack.
+ */
+final class PodWorker {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class);
 
     /** The value that a sync returns as its next sync time once the Pod is fully removed. */
@@ -57,6 +62,8 @@ final class PodWorker implements Runnable {
     private final String uid;
     private final PodWorkerContext context;
     private final Set<String> waitingForCapacity;
+    private final Executor threads;
+    private final Runnable onExit;
     private final PodStatusWriter statusWriter;
     private final SyncErrorReporter<String, Pod> errors;
     private final PodWorkerState workerState = new PodWorkerState();
@@ -70,7 +77,8 @@ final class PodWorker implements Runnable {
     /** When the current sync's plan needs the next one, even if this one fails. */
     private Instant planned = Instant.MAX;
 
-    private boolean wake = true;
+    private boolean wake;
+    private boolean hasThread;
 
     /** The time of the next sync while the worker waits for it; null while it works. */
     private @Nullable Instant waitingUntil;
@@ -81,8 +89,16 @@ final class PodWorker implements Runnable {
 
     /**
      * @param waitingForCapacity holds the Pod's UID while its resize is deferred
+     * @param onExit runs once the Pod is fully removed, or the worker was interrupted
      */
-    PodWorker(String uid, PodWorkerContext context, Set<String> waitingForCapacity) {
+    PodWorker(
+            String uid,
+            PodWorkerContext context,
+            Set<String> waitingForCapacity,
+            Executor threads,
+            Runnable onExit) {
+        this.threads = threads;
+        this.onExit = onExit;
         this.waitingForCapacity = waitingForCapacity;
         this.statusWriter = new PodStatusWriter(context);
         this.uid = uid;
@@ -96,7 +112,14 @@ final class PodWorker implements Runnable {
         lock.lock();
         try {
             wake = true;
-            woken.signal();
+            if (hasThread) {
+                woken.signal();
+            } else {
+                hasThread = true;
+                threads.execute(this::run);
+            }
+        } catch (RejectedExecutionException stopping) {
+            LOG.debug("Not syncing pod {}, because the agent is stopping", uid);
         } finally {
             lock.unlock();
         }
@@ -131,34 +154,45 @@ final class PodWorker implements Runnable {
         return finished;
     }
 
-    @Override
-    public void run() {
+    private void run() {
         var nextSync = Instant.MIN;
         try {
             while (!nextSync.equals(DONE) && !Thread.currentThread().isInterrupted()) {
-                awaitWake(nextSync);
-                nextSync = sync();
+                if (!awaitWake(nextSync)) {
+                    return;
+                }
+                context.syncPermits().acquire();
+                try {
+                    nextSync = sync();
+                } finally {
+                    context.syncPermits().release();
+                }
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
+        onExit.run();
     }
 
-    /** Waits until the worker is woken or the given time passes. */
-    private void awaitWake(Instant until) throws InterruptedException {
+    /**
+     * Waits until the worker is woken or the given time passes. Returns false at once if only a
+     * wake-up is left to wait for, which will start another thread.
+     */
+    private boolean awaitWake(Instant until) throws InterruptedException {
         lock.lock();
         try {
             waitingUntil = until;
+            if (!wake && until.equals(Instant.MAX)) {
+                hasThread = false;
+                return false;
+            }
             while (!wake && context.clock().instant().isBefore(until)) {
-                if (until.equals(Instant.MAX)) {
-                    woken.await();
-                } else {
-                    var wait = Duration.between(context.clock().instant(), until);
-                    woken.await(Math.max(1, wait.toMillis()), TimeUnit.MILLISECONDS);
-                }
+                var wait = Duration.between(context.clock().instant(), until);
+                woken.await(Math.max(1, wait.toMillis()), TimeUnit.MILLISECONDS);
             }
             waitingUntil = null;
             wake = false;
+            return true;
         } finally {
             lock.unlock();
         }

@@ -6,6 +6,7 @@ import dev.kaptan.client.trace.PodTracer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  * @param syncFrequency how often volumes are refreshed without a change, which renews their tokens;
  *     zero for never
  * @param hostIps the node's address in each IP family, the primary one first
+ * @param syncPermits limits how many Pods sync at once
  */
 public record PodWorkerContext(
         PodSource pods,
@@ -31,4 +33,11 @@ public record PodWorkerContext(
         Consumer<Duration> onPodStarted,
         Duration syncFrequency,
         List<String> hostIps,
-        InstantSource clock) {}
+        InstantSource clock,
+        Semaphore syncPermits) {
+
+    /** Returns permits without a limit, for syncs that may wait for an image or a grace period. */
+    public static Semaphore unlimited() {
+        return new Semaphore(Integer.MAX_VALUE);
+    }
+}

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The Pod workers of the node, each on its own virtual thread. */
+/** The Pod workers of the node, each of which works on its own virtual thread. */
 public final class PodWorkers implements AutoCloseable {
     private final PodWorkerContext context;
     private final ExecutorService threads;
@@ -91,12 +91,10 @@ public final class PodWorkers implements AutoCloseable {
     }
 
     private void start(String uid) {
-        var worker = new PodWorker(uid, context, waitingForCapacity);
+        var worker =
+                new PodWorker(uid, context, waitingForCapacity, threads, () -> onWorkerExit(uid));
         workers.put(uid, worker);
-        threads.execute(() -> {
-            worker.run();
-            onWorkerExit(uid);
-        });
+        worker.wake();
     }
 
     private void onWorkerExit(String uid) {

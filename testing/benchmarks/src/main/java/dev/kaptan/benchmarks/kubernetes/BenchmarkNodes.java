@@ -70,7 +70,14 @@ public final class BenchmarkNodes implements AutoCloseable {
                                 clock,
                                 DelayScheduler.over(timers)));
         deleteNodes(); // those of an interrupted run
-        nodes.register(false);
+        // A cluster's own range has too few subnets for more.
+        nodes.register(index ->
+                count < SimulatedNodes.NODES_IN_POD_RANGE
+                        ? List.of()
+                        : SimulatedNodes.podCidrs(
+                                SimulatedNodes.podRange(SimulatedNodes.MAX_NODES),
+                                ClusterIpFamily.IPV4,
+                                index));
     }
 
     private BenchmarkNodes withHeartbeats() {

@@ -303,7 +303,8 @@ final class InMemoryNode implements AutoCloseable {
                                     latency -> {},
                                     Duration.ZERO,
                                     ADDRESSES,
-                                    time),
+                                    time,
+                                    PodWorkerContext.unlimited()),
                             time.threads);
             results.setWorkers(wired);
             cache.onChange(wired::wake);
