@@ -23,6 +23,7 @@ import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeAgentBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
+import dev.kaptan.benchmarks.servers.RehearsalBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
 import dev.kaptan.benchmarks.servers.StatusBenchmark;
 import dev.kaptan.benchmarks.servers.VolumeSnapshotBenchmark;
@@ -44,6 +45,7 @@ import picocli.CommandLine.ScopeType;
             KubernetesComparisonBenchmark.class,
             LifecycleBenchmark.class,
             ScaleBenchmark.class,
+            RehearsalBenchmark.class,
             FirstPodBenchmark.class,
             NodeAgentBenchmark.class,
             FailoverBenchmark.class,

@@ -128,7 +128,7 @@ public final class IdleWatchBenchmark implements Benchmark {
                 name,
                 sample(rates),
                 sample(cpu),
-                process.liveHeapBytes(),
+                process.liveHeap().bytes(),
                 process.residentMegabytes());
     }
 

@@ -25,7 +25,7 @@ public record ProcessUsage(long pid) {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
-    boolean isJvm() {
+    public boolean isJvm() {
         return read("comm").strip().equals("java");
     }
 
@@ -48,12 +48,16 @@ public record ProcessUsage(long pid) {
         return megabytes("VmHWM");
     }
 
-    /** Returns a JVM's live heap size, using a class histogram, which triggers a full GC. */
-    public long liveHeapBytes() throws IOException, InterruptedException {
+    /** The reachable objects of a JVM. */
+    public record LiveHeap(long objects, long bytes) {}
+
+    /** Returns a JVM's live heap, using a class histogram, which triggers a full GC. */
+    public LiveHeap liveHeap() throws IOException, InterruptedException {
         var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         String histogram = LocalCommandRunner.run(jcmd, Long.toString(pid), "GC.class_histogram");
-        String total = histogram.substring(histogram.lastIndexOf("Total")).strip();
-        return Long.parseLong(total.split("\\s+")[2]);
+
+        String[] total = histogram.substring(histogram.lastIndexOf("Total")).strip().split("\\s+");
+        return new LiveHeap(Long.parseLong(total[1]), Long.parseLong(total[2]));
     }
 
     private long megabytes(String field) {

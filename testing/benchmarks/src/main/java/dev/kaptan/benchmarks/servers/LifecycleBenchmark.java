@@ -10,8 +10,6 @@ import dev.kaptan.benchmarks.process.LocalCommandRunner;
 import dev.kaptan.benchmarks.servers.ColdStartMeasurements.RestartResult;
 import dev.kaptan.benchmarks.servers.ControlPlanes.ControlPlane;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,12 +48,6 @@ public final class LifecycleBenchmark implements Benchmark {
     @Option(names = "--namespaces")
     private int namespaces = 100;
 
-    @Option(
-            names = "--baseline",
-            description =
-                    "The kaptan launcher of an earlier checkout, to compare snapshot load with")
-    private @Nullable Path baseline;
-
     @Mixin private final ControlPlaneOptions options = new ControlPlaneOptions();
 
     @Override
@@ -86,7 +78,7 @@ public final class LifecycleBenchmark implements Benchmark {
                 restarts,
                 RestartResult::seconds,
                 1,
-                atMost(1.5));
+                atMost(0.7));
     }
 
     private void compareNamespaceDeletion(ControlPlanes planes, TargetTable table)
@@ -130,7 +122,7 @@ public final class LifecycleBenchmark implements Benchmark {
     }
 
     private BenchmarkReport snapshotLoads(Path directory) throws IOException, InterruptedException {
-        if (baseline == null) {
+        if (!options.selection.sides().contains(Side.BASELINE)) {
             var seconds = new double[options.rounds];
             for (int i = 0; i < seconds.length; i++) {
                 seconds[i] = secondsToLoad(KaptanLauncher.LOCAL_SCRIPT, directory);
@@ -138,7 +130,8 @@ public final class LifecycleBenchmark implements Benchmark {
             return BenchmarkReport.of("Measurement", "Kaptan")
                     .row(SNAPSHOT_ROW, MeasurementSample.of(seconds).summary(2));
         }
-        var scripts = List.of(KaptanLauncher.LOCAL_SCRIPT, baseline);
+        var scripts =
+                List.of(KaptanLauncher.LOCAL_SCRIPT, options.selection.command(Side.BASELINE));
         var seconds =
                 AlternatingRounds.of(
                         "snapshot",

@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
 /** Measures how time, memory and latency grow with the number of Pods, on new clusters. */
 @Command(
         name = "scale",
-        description = "Time, memory and latency from 100 to 30,000 Pods, beside Kubernetes")
+        description = "Time, memory and latency by the number of Pods, beside Kubernetes")
 public final class ScaleBenchmark implements Benchmark {
 
     private static final int PODS_PER_NODE = 30;
@@ -45,8 +45,20 @@ public final class ScaleBenchmark implements Benchmark {
 
     @Mixin private final ControlPlaneOptions options = new ControlPlaneOptions();
 
-    /** The result for one size. Only Kaptan's pauses are measured. */
-    private record Result(double seconds, double megabytes, double p99Millis, double pauseMillis) {}
+    /**
+     * The result for one size.
+     *
+     * @param pauseMillis known only for Kaptan
+     * @param objectsPerPod known only for a JVM, like {@code bytesPerPod}
+     */
+    private record Result(
+            double seconds,
+            double megabytes,
+            PodChurn.Latencies p99,
+            double pauseMillis,
+            double objectsPerPod,
+            double bytesPerPod,
+            double deletionSeconds) {}
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
@@ -66,35 +78,39 @@ public final class ScaleBenchmark implements Benchmark {
                                 cluster ->
                                         measure(cluster, pods, Duration.ofSeconds(churnSeconds)));
                 results.add(rounds);
-                var size = "%d Pods on %d Nodes: ".formatted(pods, nodesFor(pods));
-                table.add(size + "until all are ready, s", rounds, Result::seconds, 1, Target.NONE);
-                table.add(
-                        size + "resident memory, MB",
-                        rounds,
-                        Result::megabytes,
-                        0,
-                        Target.atMost(0.5));
-                table.add(
-                        size + "p99, ms (target: 1000)", rounds, Result::p99Millis, 0, Target.NONE);
+                addRows(table, "%d Pods on %d Nodes: ".formatted(pods, nodesFor(pods)), rounds);
                 writePlot(sides, results);
             }
         }
-        table.report().addTable(pauses(sides, results));
         return table.report();
     }
 
-    private BenchmarkReport pauses(List<Side> sides, List<AlternatingRounds<Result>> results) {
-        var report = BenchmarkReport.of("Form", "Pods", "Longest GC pause, ms (target: 500)");
-        for (int side = 0; side < sides.size() && sides.get(side) != Side.KUBERNETES; side++) {
-            for (int size = 0; size < sizes.size(); size++) {
-                var rounds = results.get(size).byServer().get(side);
-                report.row(
-                        sides.get(side).title(),
-                        sizes.get(size),
-                        MeasurementSample.of(rounds, Result::pauseMillis).summary(0));
-            }
-        }
-        return report;
+    private static void addRows(TargetTable table, String size, AlternatingRounds<Result> rounds) {
+        table.add(size + "until all are ready, s", rounds, Result::seconds, 1, Target.NONE);
+        table.add("Resident memory, MB", rounds, Result::megabytes, 0, Target.atMost(0.5));
+        table.add("Live objects per Pod", rounds, Result::objectsPerPod, 0, Target.NONE);
+        table.add("Live bytes per Pod", rounds, Result::bytesPerPod, 0, Target.NONE);
+        table.add("Longest GC pause, ms", rounds, Result::pauseMillis, 0, Target.NONE);
+        table.add(
+                "p99 of a Pod change, ms (objective: 1,000)",
+                rounds,
+                each -> each.p99().change(),
+                0,
+                Target.NONE);
+        table.add(
+                "p99 of a list, ms (objective: 30,000)",
+                rounds,
+                each -> each.p99().list(),
+                0,
+                Target.NONE);
+        table.add(
+                "p99 of a Pod's start, ms (objective: 5,000)",
+                rounds,
+                each -> each.p99().podStart(),
+                0,
+                Target.NONE);
+        table.add(
+                "Deleting a namespace of Pods, s", rounds, Result::deletionSeconds, 1, Target.NONE);
     }
 
     private static int nodesFor(int pods) {
@@ -104,20 +120,51 @@ public final class ScaleBenchmark implements Benchmark {
     private static Result measure(RunningCluster cluster, int pods, Duration churn)
             throws IOException, InterruptedException {
         var server = cluster.server();
-        var pauses =
-                server instanceof KaptanServer kaptan ? GcPauseLog.start(kaptan.launcher()) : null;
-        try (var _ = new KubeletStubs(cluster, BenchmarkNodes.names(nodesFor(pods)))) {
-            var nodes = BenchmarkNodes.registered(cluster.client(), nodesFor(pods));
+        var launcher = server instanceof KaptanServer kaptan ? kaptan.launcher() : null;
+        var jvm = launcher != null && launcher.process().isJvm() ? launcher.process() : null;
+        var names = BenchmarkNodes.names(nodesFor(pods));
+        try (var _ = new KubeletStubs(cluster, names)) {
+            var nodes = BenchmarkNodes.registered(cluster.client(), names.size());
             nodes.stop();
-            RunningCluster.await("the Nodes", Duration.ofSeconds(1), nodes::areSchedulable);
+            RunningCluster.await(
+                    "the Nodes", Duration.ofMillis(1000 + names.size()), nodes::areSchedulable);
+            var empty = jvm == null ? null : jvm.liveHeap();
+            var pauses = launcher == null ? null : GcPauseLog.start(launcher);
             double seconds = secondsUntilReady(cluster, pods);
-            double p99 = PodChurn.p99Millis(cluster.endpoint(), churn);
+            double megabytes = server.residentMegabytes();
+            var p99 = PodChurn.measure(cluster, names, namespace(0), churn);
+            double pause = pauses == null ? Double.NaN : pauses.longestMillis();
+            var full =
+                    jvm == null
+                            ? null
+                            : jvm.liveHeap(); // after the pauses, to which it would add one
             return new Result(
                     seconds,
-                    server.residentMegabytes(),
+                    megabytes,
                     p99,
-                    pauses == null ? Double.NaN : pauses.longestMillis());
+                    pause,
+                    empty == null || full == null
+                            ? Double.NaN
+                            : (double) (full.objects() - empty.objects()) / pods,
+                    empty == null || full == null
+                            ? Double.NaN
+                            : (double) (full.bytes() - empty.bytes()) / pods,
+                    secondsToDelete(cluster, namespace(0)));
         }
+    }
+
+    /** Deletes the Deployments, so that the garbage collector deletes their Pods. */
+    private static double secondsToDelete(RunningCluster cluster, String namespace)
+            throws InterruptedException {
+        long begin = System.nanoTime();
+        cluster.client().apps().deployments().inNamespace(namespace).delete();
+        RunningCluster.await(
+                "the deletion",
+                Duration.ofMillis(200),
+                () ->
+                        cluster.isEmpty(
+                                "/api/v1/namespaces/" + namespace + "/pods?resourceVersion="));
+        return RunningCluster.secondsSince(begin);
     }
 
     private static double secondsUntilReady(RunningCluster cluster, int pods)

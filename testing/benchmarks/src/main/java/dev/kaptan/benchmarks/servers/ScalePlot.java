@@ -83,6 +83,7 @@ record ScalePlot(List<Integer> pods, List<Panel> panels) {
         return switch (side) {
             case JVM -> "#0072b2";
             case NATIVE -> "#009e73";
+            case BASELINE -> "#999999";
             case KUBERNETES -> "#d55e00";
         };
     }

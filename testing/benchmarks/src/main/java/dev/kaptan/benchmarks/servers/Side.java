@@ -4,6 +4,7 @@ package dev.kaptan.benchmarks.servers;
 enum Side {
     JVM("Kaptan"),
     NATIVE("Kaptan, native"),
+    BASELINE("Kaptan, baseline"),
     KUBERNETES("Kubernetes");
 
     private final String title;

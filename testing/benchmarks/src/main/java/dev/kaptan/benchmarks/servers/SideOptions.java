@@ -21,6 +21,12 @@ final class SideOptions {
     private @Nullable Path distribution;
 
     @Option(
+            names = "--baseline",
+            paramLabel = "DIR",
+            description = "Also measure another build, DIR/bin/kaptan")
+    private @Nullable Path baseline;
+
+    @Option(
             names = "--sides",
             split = ",",
             description = "Measure only these of ${COMPLETION-CANDIDATES}")
@@ -36,24 +42,32 @@ final class SideOptions {
                 Stream.of(Side.values())
                         .filter(side ->
                                 selected.isEmpty()
-                                        ? side != Side.NATIVE || distribution != null
+                                        ? (side != Side.NATIVE || distribution != null)
+                                                && (side != Side.BASELINE || baseline != null)
                                         : selected.contains(side))
                         .toList();
-        if (sides.contains(Side.NATIVE) && !Files.isExecutable(command(Side.NATIVE))) {
-            throw new IllegalArgumentException("cannot run " + command(Side.NATIVE));
+        for (var side : sides) {
+            if (!Files.isExecutable(command(side))) {
+                throw new IllegalArgumentException("cannot run " + command(side));
+            }
         }
         return sides;
     }
 
     /** Returns the {@code kaptan} command of a side. Kubernetes gets its keys from the JVM form. */
     Path command(Side side) {
-        if (side != Side.NATIVE) {
-            return KaptanLauncher.LOCAL_SCRIPT;
+        return switch (side) {
+            case JVM, KUBERNETES -> KaptanLauncher.LOCAL_SCRIPT;
+            case NATIVE -> commandIn(distribution, "--native");
+            case BASELINE -> commandIn(baseline, "--baseline");
+        };
+    }
+
+    private static Path commandIn(@Nullable Path build, String option) {
+        if (build == null) {
+            throw new IllegalArgumentException("that side requires " + option + "=DIR");
         }
-        if (distribution == null) {
-            throw new IllegalArgumentException("the native side requires --native=DIR");
-        }
-        return distribution.toAbsolutePath().resolve("bin/kaptan");
+        return build.toAbsolutePath().resolve("bin/kaptan");
     }
 
     /** Returns the command that creates the keys. On the JVM, it also creates the AOT cache. */

@@ -36,7 +36,7 @@ record UpstreamControlPlane(UpstreamServer api, Path binaries, Path certificates
                 "--root-ca-file=" + certificates.resolve("pki/ca.crt"),
                 "--use-service-account-credentials",
                 "--allocate-node-cidrs",
-                "--cluster-cidr=" + SimulatedNodes.POD_RANGE,
+                "--cluster-cidr=" + SimulatedNodes.podRange(SimulatedNodes.MAX_NODES),
                 "--flex-volume-plugin-dir=" + certificates.resolveSibling("flex"));
         launch("kube-scheduler", "--kubeconfig=" + certificates.resolve("scheduler.conf"));
         return endpoint;
