@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -42,7 +43,9 @@ record AgentEndpoint(String node, URI address) {
                                     new AgentEndpoint(
                                             node.getMetadata().getName(), URI.create(url))));
         }
-        return agents;
+        // Simulated nodes without an agent all publish the same address.
+        var seen = new HashSet<URI>();
+        return agents.stream().filter(agent -> seen.add(agent.address())).toList();
     }
 
     private static @Nullable String annotatedAddress(Node node) {

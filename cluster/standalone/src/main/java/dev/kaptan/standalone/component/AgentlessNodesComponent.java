@@ -24,11 +24,12 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Simulates the Nodes that have no agent: those beyond the fiftieth, and those that a user has
@@ -124,23 +125,38 @@ final class AgentlessNodesComponent implements Component {
 
     /** A node proposes the Pod CIDR of its number, which saves the controller manager a write. */
     private boolean tryRegister(SimulatedNodes nodes, Store<Node> existing) {
+        boolean proposes = hasNumberedPodCidrs(existing.list());
         try {
-            var taken =
-                    existing.list().stream()
-                            .flatMap(node -> node.getSpec().getPodCIDRs().stream())
-                            .collect(Collectors.toSet());
-            nodes.register(index -> {
-                var cidrs =
-                        SimulatedNodes.podCidrs(
-                                options.podCidrPool(),
-                                options.services().family(),
-                                options.agents() + index);
-                return Collections.disjoint(taken, cidrs) ? cidrs : List.of();
-            });
+            nodes.register(index -> proposes ? podCidrs(options.agents() + index) : List.of());
             return true;
         } catch (KubernetesClientException e) {
             LOG.warn("Failed to register a simulated node: {}", e.getMessage());
             return false;
         }
+    }
+
+    private List<String> podCidrs(int index) {
+        return SimulatedNodes.podCidrs(options.podCidrPool(), options.services().family(), index);
+    }
+
+    /**
+     * Otherwise the controller manager, which takes the first free CIDR, might take a proposed one.
+     */
+    private boolean hasNumberedPodCidrs(Collection<Node> existing) {
+        var names = options.nodeNames();
+        var allowed = new HashMap<String, List<List<String>>>();
+        var ofAgents = IntStream.range(0, options.agents()).mapToObj(this::podCidrs).toList();
+        for (int i = 0; i < names.size(); i++) {
+            allowed.put(names.get(i), i < options.agents() ? ofAgents : List.of(podCidrs(i)));
+        }
+        var agents = names.subList(0, options.agents());
+        return existing.stream()
+                .allMatch(node -> {
+                    var name = node.getMetadata().getName();
+                    var cidrs = node.getSpec().getPodCIDRs();
+                    return cidrs.isEmpty()
+                            ? agents.contains(name)
+                            : allowed.getOrDefault(name, List.of()).contains(cidrs);
+                });
     }
 }

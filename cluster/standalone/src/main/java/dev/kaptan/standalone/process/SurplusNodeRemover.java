@@ -5,6 +5,7 @@ import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.drain.NodeDrainer;
+import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
@@ -29,6 +30,13 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
 
     public static SurplusNodeRemover of(ClusterOptions options) {
         int existing = new DataDirectoryLayout(options.dataDirectory()).nodes();
+        if (existing > DataDirectoryLayout.MAX_AGENTS
+                && (!(options.engine() instanceof NodeEngine.Simulated)
+                        || options.advertiseAddress() != null)) {
+            throw new IllegalArgumentException(
+                    "this cluster has %d simulated nodes: first lower them with kaptan up --engine simulated --nodes %d, on a single host"
+                            .formatted(existing, options.nodes()));
+        }
         var all = options.withNodes(Math.max(existing, options.nodes())).nodeNames();
         return new SurplusNodeRemover(options, all.subList(options.nodes(), all.size()));
     }

@@ -75,7 +75,13 @@ record CacheView<S extends HasMetadata, T extends HasMetadata>(
 
     /** Returns what a metadata-only watch would cache, which excludes labels and annotations. */
     private static PartialObjectMetadata metadata(HasMetadata object) {
-        var full = object.getMetadata();
+        var partial = new PartialObjectMetadata();
+        partial.setMetadata(trimmed(object.getMetadata()));
+        return partial;
+    }
+
+    /** Returns a copy, because other caches may share the original. */
+    static ObjectMeta trimmed(ObjectMeta full) {
         var metadata = new ObjectMeta();
         metadata.setName(full.getName());
         metadata.setGenerateName(full.getGenerateName());
@@ -92,8 +98,6 @@ record CacheView<S extends HasMetadata, T extends HasMetadata>(
         metadata.setAnnotations(Map.of());
         metadata.setManagedFields(List.of());
         metadata.setAdditionalProperties(Map.of());
-        var partial = new PartialObjectMetadata();
-        partial.setMetadata(metadata);
-        return partial;
+        return metadata;
     }
 }

@@ -11,7 +11,6 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -149,10 +148,7 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
      */
     private void trim(T object) {
         if (server.resource().metadataOnly()) {
-            var metadata = object.getMetadata();
-            metadata.setLabels(Map.of());
-            metadata.setAnnotations(Map.of());
-            metadata.setAdditionalProperties(Map.of());
+            object.setMetadata(CacheView.trimmed(object.getMetadata()));
         }
     }
 

@@ -263,4 +263,23 @@ class SharedInformersTest {
         assertThat(events).isEmpty();
         assertThat(requests).as("no watch is opened after closing").hasSize(2);
     }
+
+    @Test
+    void aMetadataInformerLeavesTheLabelsOfAFullOneAlone() throws InterruptedException {
+        list =
+                """
+                {"metadata":{"resourceVersion":"10"},"items":[
+                 {"metadata":{"name":"a","namespace":"n","resourceVersion":"9","labels":{"app":"web"}}}]}
+                """;
+        var full = informers.of(ConfigMap.class);
+        informers.start();
+        assertThat(full.awaitSync(Duration.ofSeconds(30))).isTrue();
+
+        var partial = informers.of(WatchedResource.metadata("v1", "configmaps"));
+        assertThat(partial.awaitSync(Duration.ofSeconds(30))).isTrue();
+
+        assertThat(partial.store().get("n", "a").getMetadata().getLabels()).isEmpty();
+        assertThat(full.store().get("n", "a").getMetadata().getLabels())
+                .containsEntry("app", "web");
+    }
 }

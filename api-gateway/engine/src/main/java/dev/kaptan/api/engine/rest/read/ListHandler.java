@@ -101,7 +101,10 @@ public final class ListHandler {
         metadata.put("resourceVersion", Long.toString(state.revision()));
         String next = page.next();
         if (next != null) {
-            resource.cache().retainForNextPage(state);
+            // A state from the store shares nothing with the cache, so it is read for each page.
+            if (!resource.cache().startedAfter(state.revision())) {
+                resource.cache().retainForNextPage(state);
+            }
             String start = next.substring(selection.prefix().length());
             var token = new ContinueToken(state.revision(), start, begin.since());
             metadata.put("continue", token.encoded());
