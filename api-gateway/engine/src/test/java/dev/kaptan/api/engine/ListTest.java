@@ -96,12 +96,19 @@ class ListTest {
     }
 
     @Test
-    void rejectsAnExpiredContinueToken() {
+    void aContinueTokenOutlastsTheHistoryUntilItsStateIsDropped() {
         var first = cluster.get(MAPS + "?limit=3");
         for (int i = 0; i < 5_200; i++) {
             cluster.merge(MAPS + "/m0", "{\"data\":{\"k\":\"" + i + "\"}}");
         }
         cluster.get(MAPS); // waits until the watch cache has every write
+        assertThat(names(cluster.get(MAPS + "?limit=3&continue=" + next(first))))
+                .containsExactly("m3", "m4", "m5");
+        for (int i = 0; i < 20; i++) { // newer lists displace its state
+            cluster.merge(MAPS + "/m0", "{\"data\":{\"k\":\"again-" + i + "\"}}");
+            cluster.get(MAPS + "?limit=1");
+        }
+
         var failure = cluster.failure(call("GET", MAPS + "?limit=3&continue=" + next(first), ""));
         assertThat(failure.code()).isEqualTo(410);
         assertThat(failure.getMessage())
