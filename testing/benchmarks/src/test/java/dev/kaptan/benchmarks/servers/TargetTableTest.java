@@ -28,7 +28,7 @@ class TargetTableTest {
 
     @Test
     void eachFormHasItsOwnRatioAndTarget() throws Exception {
-        var table = new TargetTable(List.of(Side.values()));
+        var table = new TargetTable(List.of(Side.JVM, Side.NATIVE, Side.KUBERNETES));
         var seconds = List.of(3.0, 2.0, 4.0);
         var rounds =
                 AlternatingRounds.of(
