@@ -1,9 +1,9 @@
 package dev.kaptan.cli.cluster;
 
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public record FreePorts(int api, int state) {
                         ClusterOptions.DEFAULT_PORT,
                         ClusterOptions.DEFAULT_STATE_PORT,
                         MAX_STATE_MEMBERS,
-                        Math.min(nodes, DataDirectoryLayout.MAX_AGENTS),
+                        Math.min(nodes, SnapshotManifest.MAX_AGENTS),
                         new NodeEngine.Docker("unused"),
                         ServiceNetwork.DEFAULT,
                         null);

@@ -48,12 +48,17 @@ public record SnapshotManifest(
 
     private static final int FORMAT = 1;
 
+    /** The most node agents on one host. Further nodes are simulated without an agent (ADR 128). */
+    public static final int MAX_AGENTS = 50;
+
     /** Checks the values, which may come from a hostile file. */
     public SnapshotManifest {
         if (nodeName != null && !nodeName.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
             throw new IllegalArgumentException("its node name is invalid");
         }
-        if (nodes < 1 || nodes > (nodeName == null ? SimulatedNodes.MAX_NODES : 1)) {
+        int most =
+                "simulated".equals(options.get("engine")) ? SimulatedNodes.MAX_NODES : MAX_AGENTS;
+        if (nodes < 1 || nodes > (nodeName == null ? most : 1)) {
             throw new IllegalArgumentException("it cannot have " + nodes + " nodes");
         }
         options = Map.copyOf(options);

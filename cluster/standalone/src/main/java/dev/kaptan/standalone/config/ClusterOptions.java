@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.config;
 
-import static dev.kaptan.standalone.datadir.DataDirectoryLayout.MAX_AGENTS;
+import static dev.kaptan.cluster.snapshot.SnapshotManifest.MAX_AGENTS;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.BuiltInComponent;

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
+import static dev.kaptan.cluster.snapshot.SnapshotManifest.MAX_AGENTS;
+
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.service.DurableFiles;
 
@@ -31,9 +33,6 @@ public record DataDirectoryLayout(Path directory) {
                     RegistriesFile.NAME,
                     "token-webhook.yaml",
                     "lost+found");
-
-    /** The most node agents on one host. Further nodes are simulated without an agent (ADR 128). */
-    public static final int MAX_AGENTS = 50;
 
     /** The directories of the store's members. */
     public static final List<String> STORES =

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.process;
 
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -30,7 +31,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
 
     public static SurplusNodeRemover of(ClusterOptions options) {
         int existing = new DataDirectoryLayout(options.dataDirectory()).nodes();
-        if (existing > DataDirectoryLayout.MAX_AGENTS
+        if (existing > SnapshotManifest.MAX_AGENTS
                 && (!(options.engine() instanceof NodeEngine.Simulated)
                         || options.advertiseAddress() != null)) {
             throw new IllegalArgumentException(

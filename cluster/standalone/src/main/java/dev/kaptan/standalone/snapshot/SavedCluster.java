@@ -2,7 +2,6 @@ package dev.kaptan.standalone.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -140,9 +138,8 @@ public record SavedCluster(
                 nodes.stream()
                         .map(node -> StoredObjects.key(node).replaceFirst(".*/", ""))
                         .toList();
-        var known = Set.copyOf(names);
         int count = 0;
-        while (count < SimulatedNodes.MAX_NODES && known.contains("node-" + (count + 1))) {
+        while (count < SnapshotManifest.MAX_AGENTS && names.contains("node-" + (count + 1))) {
             count++;
         }
         var podCidr =
