@@ -73,7 +73,7 @@ public record SimulatedKubeletApi(
         } else {
             throw unsupported(
                     "exec, attach and port-forward need a real container, or a test's script over"
-                        + " WebSocket");
+                            + " WebSocket");
         }
     }
 
