@@ -317,7 +317,7 @@ class RehearseIT {
                   scope: Namespaced
                   names: {plural: %1$ss, kind: %2$s}
                   versions:
-                  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, description: "%3$s"}}}
+                  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {%3$s: {type: string}}}}}
                 """;
         for (var version : List.of("old", "new")) {
             file(version + "/crds/a.yaml", crd.formatted("ant", "Ant", "same"));
