@@ -50,7 +50,7 @@ class ModelInternerTest {
         }
 
         // Two parts that collide in the interner are not shared, so this allows for some.
-        assertThat(parts.size()).isLessThan(5 * pods.size());
+        assertThat(parts.size()).isLessThan(4 * pods.size());
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class LossyInterner {
         shift = Integer.SIZE - bits;
     }
 
-    /** Returns the value or an equal one. Nobody may change either afterwards. */
+    /** Returns the value or an equal one. Both must be treated as immutable afterwards. */
     public <T> T intern(T value) {
         return intern(value, value.hashCode(), Object::equals);
     }
