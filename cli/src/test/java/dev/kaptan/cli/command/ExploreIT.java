@@ -1,9 +1,10 @@
 package dev.kaptan.cli.command;
 
+import static dev.kaptan.cli.command.CommandUnderTest.TIMEOUT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.UpstreamProcess;
-import dev.kaptan.cli.it.LaunchedCluster;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.Polling;
 
@@ -17,11 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +37,6 @@ class ExploreIT {
     private static final Path PROJECT =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
     private static final String OPERATOR = PROJECT.resolve("greeting_operator.py").toString();
-    private static final String KAPTAN = LaunchedCluster.DIST.resolve("bin/kaptan").toString();
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @TempDir private Path work;
 
@@ -63,23 +59,12 @@ class ExploreIT {
         return words;
     }
 
-    /** Runs the command in this JVM, which saves its start. */
     private ExternalCommand.Result explore(String options, String... operator) {
-        var arguments = arguments(options, operator);
-        var output = new StringWriter();
-        var errors = new StringWriter();
-        int code =
-                KaptanCommand.parserFor(arguments)
-                        .setOut(new PrintWriter(output))
-                        .setErr(new PrintWriter(errors))
-                        .execute(arguments.toArray(String[]::new));
-        return new ExternalCommand.Result(code, output.toString(), errors.toString());
+        return CommandUnderTest.run(arguments(options, operator));
     }
 
     private ExternalCommand launcher(String options, String... operator) {
-        return ExternalCommand.of(
-                Stream.concat(Stream.of(KAPTAN), arguments(options, operator).stream())
-                        .toArray(String[]::new));
+        return CommandUnderTest.launcher(arguments(options, operator));
     }
 
     @Test
@@ -252,7 +237,7 @@ class ExploreIT {
         var process =
                 new ProcessBuilder(
                                 Stream.concat(
-                                                Stream.of(KAPTAN),
+                                                Stream.of(CommandUnderTest.LAUNCHER),
                                                 arguments(
                                                         "--jobs=1 --only=cleans-up,survives-faults"
                                                                 + " --edits=0",
@@ -468,7 +453,7 @@ class ExploreIT {
                         """);
         var command =
                 ExternalCommand.of(
-                        KAPTAN,
+                        CommandUnderTest.LAUNCHER,
                         "explore",
                         "--apply=" + sample,
                         "--disable=deployment-controller",

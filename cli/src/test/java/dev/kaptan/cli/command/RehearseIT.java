@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,14 +79,7 @@ class RehearseIT {
                                 "--helm=" + TOOLS.resolve("helm"),
                                 "--kubectl=" + TOOLS.resolve("kubectl")));
         words.addAll(List.of(arguments));
-        var output = new StringWriter();
-        var errors = new StringWriter();
-        int code =
-                KaptanCommand.parserFor(words)
-                        .setOut(new PrintWriter(output))
-                        .setErr(new PrintWriter(errors))
-                        .execute(words.toArray(String[]::new));
-        return new ExternalCommand.Result(code, output.toString(), errors.toString());
+        return CommandUnderTest.run(words);
     }
 
     /** Returns the first lines of the findings, which must exist. */
