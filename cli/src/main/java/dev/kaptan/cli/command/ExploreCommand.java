@@ -42,8 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -293,23 +291,9 @@ final class ExploreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var interrupted = new AtomicBoolean();
-        var ended = new CompletableFuture<Boolean>();
-        var hook =
-                new Thread(() -> {
-                    interrupted.set(true);
-                    ended.completeOnTimeout(false, REPORT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                            .join();
-                });
-        Runtime.getRuntime().addShutdownHook(hook);
-        try (var node = realNode()) {
+        try (var _ = new ExitDelay(REPORT_TIMEOUT, () -> interrupted.set(true));
+                var node = realNode()) {
             return explore(node, interrupted::get);
-        } finally {
-            ended.complete(true);
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException shuttingDown) {
-                // The hook is running.
-            }
         }
     }
 

@@ -26,8 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Finds what an upgrade breaks. */
@@ -183,26 +181,10 @@ final class RehearseCommand implements Callable<Integer> {
     /** On a signal, the JVM waits until the temporary files are deleted, which may hold Secrets. */
     @Override
     public Integer call() throws IOException {
-        var worker = Thread.currentThread();
-        var ended = new CompletableFuture<Boolean>();
-        var hook =
-                new Thread(() -> {
-                    worker.interrupt();
-                    ended.completeOnTimeout(false, CLEANUP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                            .join();
-                });
-        Runtime.getRuntime().addShutdownHook(hook);
-        try {
+        try (var _ = new ExitDelay(CLEANUP_TIMEOUT, Thread.currentThread()::interrupt)) {
             return rehearse();
         } catch (InterruptedException stopped) {
             return 1;
-        } finally {
-            ended.complete(true);
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException shuttingDown) {
-                // The hook is running.
-            }
         }
     }
 
