@@ -46,7 +46,7 @@ final class InMemoryComponentSettings {
     private static ControllerSettings.Network simulatedNetwork(ClusterIpFamily family) {
         return new ControllerSettings.Network(
                 IpPrefix.parseOnePerFamily(
-                        family.join(SimulatedNodes.POD_RANGE, SimulatedNodes.IPV6_POD_RANGE)),
+                        family.podRanges(IpPrefix.parseIpv4(SimulatedNodes.POD_RANGE))),
                 IpPrefix.parseOnePerFamily(
                         family.serviceRanges(IpPrefix.parseIpv4("192.0.2.0/24"))),
                 null);

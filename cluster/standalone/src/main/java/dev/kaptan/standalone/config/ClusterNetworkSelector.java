@@ -1,6 +1,5 @@
 package dev.kaptan.standalone.config;
 
-import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
@@ -216,10 +215,8 @@ public record ClusterNetworkSelector(
                         config.cidr(ClusterSetting.SERVICE_CIDR),
                         host.reserving(
                                 List.of(
-                                        engine instanceof NodeEngine.Simulated
-                                                ? SimulatedNodes.podRange(
-                                                        config.number(ClusterSetting.NODES))
-                                                : engine.podRange())));
+                                        ClusterOptions.podCidrPool(
+                                                engine, config.number(ClusterSetting.NODES)))));
         if (chosen.family() != family && etcd != null) {
             throw new IllegalArgumentException(
                     "the cluster in --etcd-servers has IPv6 Services, which kaptan up does not"

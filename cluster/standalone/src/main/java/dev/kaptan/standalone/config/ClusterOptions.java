@@ -72,8 +72,7 @@ public record ClusterOptions(
             throw new IllegalArgumentException(
                     "--state-members must be 1, 3 or 5, not " + stateMembers);
         }
-        boolean simulatesMore = engine instanceof NodeEngine.Simulated && advertiseAddress == null;
-        if (nodes < 1 || nodes > (simulatesMore ? SimulatedNodes.MAX_NODES : MAX_AGENTS)) {
+        if (nodes < 1 || nodes > maxNodes(engine, advertiseAddress)) {
             throw new IllegalArgumentException(
                     "--nodes must be between 1 and %d, or %d with --engine simulated on a single host, not %d"
                             .formatted(MAX_AGENTS, SimulatedNodes.MAX_NODES, nodes));
@@ -132,6 +131,17 @@ public record ClusterOptions(
                 null,
                 false,
                 ClusterFeatures.DEFAULT);
+    }
+
+    /** Returns how many nodes a cluster with these options can have. */
+    public int maxNodes() {
+        return maxNodes(engine, advertiseAddress);
+    }
+
+    private static int maxNodes(NodeEngine engine, @Nullable String advertiseAddress) {
+        return engine instanceof NodeEngine.Simulated && advertiseAddress == null
+                ? SimulatedNodes.MAX_NODES
+                : MAX_AGENTS;
     }
 
     private static void requireOneMember(
@@ -230,6 +240,10 @@ public record ClusterOptions(
 
     /** Returns the range from which Nodes get their Pod CIDRs. */
     public IpPrefix podCidrPool() {
+        return podCidrPool(engine, nodes);
+    }
+
+    static IpPrefix podCidrPool(NodeEngine engine, int nodes) {
         return engine instanceof NodeEngine.Simulated
                 ? SimulatedNodes.podRange(nodes)
                 : engine.podRange();

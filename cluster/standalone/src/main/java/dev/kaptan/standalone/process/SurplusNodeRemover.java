@@ -1,12 +1,10 @@
 package dev.kaptan.standalone.process;
 
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.drain.NodeDrainer;
-import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
@@ -31,9 +29,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
 
     public static SurplusNodeRemover of(ClusterOptions options) {
         int existing = new DataDirectoryLayout(options.dataDirectory()).nodes();
-        if (existing > SnapshotManifest.MAX_AGENTS
-                && (!(options.engine() instanceof NodeEngine.Simulated)
-                        || options.advertiseAddress() != null)) {
+        if (existing > options.maxNodes()) {
             throw new IllegalArgumentException(
                     "this cluster has %d simulated nodes: first lower them with kaptan up --engine simulated --nodes %d, on a single host"
                             .formatted(existing, options.nodes()));

@@ -41,9 +41,6 @@ public final class SimulatedNodes implements AutoCloseable {
     /** The range from which each node takes a /24 for its Pods. */
     public static final String POD_RANGE = "10.244.0.0/14";
 
-    /** The range from which each node takes a /64 for its Pods. */
-    public static final String IPV6_POD_RANGE = "fd00:10:244::/54";
-
     /** How many nodes {@link #POD_RANGE} has a subnet for. */
     public static final int NODES_IN_POD_RANGE = 1024;
 
