@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Changes each example in seeded sequences of writes, and compares what each write does to the
@@ -88,13 +89,24 @@ class UpdateSequencesTest {
                 var cases = generator.plausible(example);
                 var random = new SplittableRandom(SEED + example.name().hashCode());
                 for (int i = 0; i < SEQUENCES; i++) {
-                    var steps = record(upstream.client(), example, cases, random);
+                    var writes =
+                            Stream.generate(() -> UpdateStep.random(cases, random))
+                                    .limit(STEPS)
+                                    .toList();
+                    var steps = record(upstream.client(), example, writes);
+                    var found = replay(kaptan.client(), example, steps);
+                    if (!found.isEmpty()) {
+                        awaitNextSecond();
+                        steps = record(upstream.client(), example, writes);
+                        awaitNextSecond();
+                        found = replay(kaptan.client(), example, steps);
+                    }
                     if (i == 0) {
                         Recordings.offer(
                                 "sequences/" + example.id(),
                                 steps.stream().map(Recorded::toJson).toList());
                     }
-                    differences.addAll(replay(kaptan.client(), example, steps));
+                    differences.addAll(found);
                 }
             }
         }
@@ -107,16 +119,19 @@ class UpdateSequencesTest {
                 .toList();
     }
 
+    /**
+     * Managed fields are sorted by their time in seconds, and a new order is a change. So a write
+     * may be a no-op only if the sequence fits into one second.
+     */
+    private static void awaitNextSecond() throws InterruptedException {
+        Thread.sleep(1000 - System.currentTimeMillis() % 1000);
+    }
+
     private static List<Recorded> record(
-            ApiClient upstream, Example example, List<Case> cases, SplittableRandom random) {
-        var steps = new ArrayList<Recorded>();
+            ApiClient upstream, Example example, List<UpdateStep> writes) {
         try (var sequence = new UpdateSequence(upstream, example)) {
-            while (steps.size() < STEPS) {
-                var step = UpdateStep.random(cases, random);
-                steps.add(new Recorded(step, sequence.run(step)));
-            }
+            return writes.stream().map(step -> new Recorded(step, sequence.run(step))).toList();
         }
-        return steps;
     }
 
     /**
