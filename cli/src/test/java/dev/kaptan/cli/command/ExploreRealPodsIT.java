@@ -1,9 +1,11 @@
 package dev.kaptan.cli.command;
 
+import static dev.kaptan.cli.command.CommandUnderTest.LAUNCHER;
+import static dev.kaptan.cli.command.CommandUnderTest.TIMEOUT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.cli.it.LaunchedCluster;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.platform.Platform;
@@ -17,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,8 +32,7 @@ class ExploreRealPodsIT {
 
     private static final Path PROJECT =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
-    private static final String KAPTAN = LaunchedCluster.DIST.resolve("bin/kaptan").toString();
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
     private static final String DOCKER_SOCKET = "/var/run/docker.sock";
 
     @TempDir private Path work;
@@ -53,12 +53,14 @@ class ExploreRealPodsIT {
 
     @AfterEach
     void removeTheNode() {
-        ExternalCommand.of(KAPTAN, "reset", "--data-dir", node().toString()).run(TIMEOUT).orThrow();
+        ExternalCommand.of(LAUNCHER, "reset", "--data-dir", node().toString())
+                .run(TIMEOUT)
+                .orThrow();
     }
 
     private ExternalCommand explore(String engine, String timeout) {
         return ExternalCommand.of(
-                        KAPTAN,
+                        LAUNCHER,
                         "explore",
                         "--engine=" + engine,
                         "--timeout=" + timeout,
@@ -119,5 +121,10 @@ class ExploreRealPodsIT {
                                 && EmbeddedEngine.processes(EngineSelector.directory(node()))
                                         .findAny()
                                         .isEmpty());
+        Polling.await("the end of the command that stops them", TIMEOUT)
+                .until(() ->
+                        ProcessHandle.allProcesses()
+                                .flatMap(process -> process.info().commandLine().stream())
+                                .noneMatch(line -> line.endsWith("--data-dir " + node())));
     }
 }
