@@ -199,6 +199,8 @@ final class UpCommand implements Callable<Integer> {
                     throw new IllegalArgumentException("another command is stopping Kaptan");
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {
+                cluster.awaitRequests(); // the API is down while a snapshot is loaded
+
                 requireWorking(cluster);
                 System.out.printf(
                         "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"

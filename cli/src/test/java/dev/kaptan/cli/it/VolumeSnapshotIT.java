@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 
 /** Tests that a running Pod returns to the data that it had when a snapshot was saved. */
 @NeedsEngine
@@ -69,7 +70,17 @@ class VolumeSnapshotIT {
             }
             exec(cluster, "echo later >/data/value");
 
-            cluster.launcher("snapshot", "load", "one").orThrow();
+            var load =
+                    CompletableFuture.supplyAsync(
+                            () -> cluster.launcher("snapshot", "load", "one"));
+            TestCluster.eventually(
+                    "the stop of the API",
+                    TIMEOUT,
+                    () ->
+                            load.isDone()
+                                    || cluster.kubectl("get", "--raw", "/livez").exitCode() != 0);
+            cluster.plainLauncher("up").orThrow(); // waits for the load
+            load.join().orThrow();
 
             assertThat(exec(cluster, "cat /data/value")).isEqualTo("saved");
 

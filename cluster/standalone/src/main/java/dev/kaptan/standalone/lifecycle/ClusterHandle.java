@@ -216,6 +216,18 @@ public record ClusterHandle(Installation installation, Path directory) {
         }
     }
 
+    /**
+     * Waits until the cluster has completed the requests of other commands, also of killed ones.
+     */
+    public void awaitRequests() {
+        try {
+            request("sync");
+        } catch (IOException | IllegalArgumentException unanswered) {
+            // The cluster has exited, or runs an earlier release. The caller's next request shows
+            // which.
+        }
+    }
+
     /** Returns the service that starts this cluster at boot. */
     public BootService bootService() {
         var name = name();

@@ -305,6 +305,10 @@ public final class ClusterProcess {
     private @Nullable RestartReason handle(
             ControlRequestQueue.Request request, ClusterPki pki, StandaloneCluster cluster)
             throws IOException {
+        if (request.action().equals("sync")) {
+            request.succeed("");
+            return null;
+        }
         if (request.action().equals("open")) {
             if (options.controlPlane() == null) {
                 return new RestartReason.EnableJoin(

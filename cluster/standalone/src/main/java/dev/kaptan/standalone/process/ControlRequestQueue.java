@@ -23,9 +23,9 @@ final class ControlRequestQueue implements AutoCloseable {
     /**
      * A request whose client is waiting for the response.
      *
-     * @param action {@code save}, {@code save-objects} or {@code load} for a snapshot, or {@code
-     *     open} to let other control plane nodes join
-     * @param name the name of the snapshot; empty for {@code open}
+     * @param action {@code save}, {@code save-objects} or {@code load} for a snapshot, {@code open}
+     *     to let other control plane nodes join, or {@code sync} to wait for the earlier requests
+     * @param name the name of the snapshot; empty for the other actions
      */
     record Request(String action, String name, CompletableFuture<String> response) {
 
@@ -58,7 +58,7 @@ final class ControlRequestQueue implements AutoCloseable {
 
     private static List<String> submit(BlockingQueue<Request> queue, List<String> fields)
             throws IOException, InterruptedException {
-        if (!Set.of("save", "save-objects", "load", "open").contains(fields.getFirst())) {
+        if (!Set.of("save", "save-objects", "load", "open", "sync").contains(fields.getFirst())) {
             throw new IllegalArgumentException(
                     "the cluster does not support the request " + fields.getFirst());
         }
