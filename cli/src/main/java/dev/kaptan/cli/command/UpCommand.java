@@ -200,7 +200,6 @@ final class UpCommand implements Callable<Integer> {
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {
                 cluster.awaitRequests(); // the API is down while a snapshot is loaded
-
                 requireWorking(cluster);
                 System.out.printf(
                         "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"

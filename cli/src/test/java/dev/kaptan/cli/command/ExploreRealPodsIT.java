@@ -32,7 +32,6 @@ class ExploreRealPodsIT {
 
     private static final Path PROJECT =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
-
     private static final String DOCKER_SOCKET = "/var/run/docker.sock";
 
     @TempDir private Path work;
