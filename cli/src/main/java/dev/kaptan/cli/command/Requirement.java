@@ -1,6 +1,9 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.standalone.config.ClusterFeatures;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.process.ClusterReadiness;
 import dev.kaptan.standalone.process.ClusterReadiness.NodeReport;
 
@@ -33,7 +36,13 @@ enum Requirement {
     /**
      * @throws StartupException for the first node that does not enforce it
      */
-    void check(List<NodeReport> nodes) {
+    void check(ClusterConfig config, List<NodeReport> nodes) {
+        if (this == NETWORK_POLICY
+                && ClusterFeatures.disabledIn(config).contains(BuiltInComponent.CNI.key())) {
+            throw new IllegalArgumentException(
+                    "--require network-policy cannot be checked with --disable cni, because your"
+                            + " CNI plugin must enforce the policies");
+        }
         for (var node : nodes) {
             var reason = node.simulated() ? "its containers are simulated" : gap.apply(node);
             if (!reason.isEmpty()) {

@@ -89,9 +89,10 @@ final class UpCommand implements Callable<Integer> {
         }
         int code = up();
         if (code == 0 && !requirements.isEmpty()) {
+            var saved = new ConfigFile(options.cluster().directory()).readIfMarked();
             try (var client = ApiClientFactory.client(options.cluster().layout().kubeconfig())) {
                 var nodes = ClusterReadiness.of(client.nodes().list().getItems()).nodes();
-                requirements.forEach(each -> each.check(nodes));
+                requirements.forEach(each -> each.check(saved, nodes));
             }
         }
         return code;
@@ -199,7 +200,7 @@ final class UpCommand implements Callable<Integer> {
                     throw new IllegalArgumentException("another command is stopping Kaptan");
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {
-                cluster.awaitRequests(); // the API is down while a snapshot is loaded
+                cluster.awaitRequests(System.out); // the API is down while a snapshot is loaded
                 requireWorking(cluster);
                 System.out.printf(
                         "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"

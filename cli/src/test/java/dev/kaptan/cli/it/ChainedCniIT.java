@@ -114,6 +114,8 @@ class ChainedCniIT {
                                     .errors())
                     .contains("one node on a single host");
             host.kaptan("up", "--engine=embedded", "--disable=cni,kube-proxy");
+            assertThat(host.tryKaptan("up", "--require=network-policy").errors())
+                    .contains("cannot be checked with --disable cni");
             startInstaller(host);
             isRejected(host, "early", "no CNI plugin has written");
 

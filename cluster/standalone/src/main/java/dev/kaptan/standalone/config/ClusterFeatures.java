@@ -29,18 +29,21 @@ public record ClusterFeatures(KubernetesRelease release, ComponentSelection comp
      * @throws IllegalArgumentException if a name is unknown or a plugin cannot be loaded
      */
     public static ClusterFeatures of(ClusterConfig config) {
-        var disabled = config.get(ClusterSetting.DISABLE);
         var plugins = config.path(ClusterSetting.PLUGINS);
         return new ClusterFeatures(
                 config.release(),
                 new ComponentSelection(
                         null,
-                        disabled == null
-                                ? Set.of()
-                                : Stream.of(disabled.split(","))
-                                        .map(String::strip)
-                                        .collect(Collectors.toSet()),
+                        disabledIn(config),
                         plugins == null ? Plugins.NONE : PluginDirectory.load(plugins)));
+    }
+
+    /** Returns the names in {@code --disable}, without checking them or loading a plugin. */
+    public static Set<String> disabledIn(ClusterConfig config) {
+        var disabled = config.get(ClusterSetting.DISABLE);
+        return disabled == null
+                ? Set.of()
+                : Stream.of(disabled.split(",")).map(String::strip).collect(Collectors.toSet());
     }
 
     /** Returns whether a part of the nodes runs, which needs no controller manager. */

@@ -17,9 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -218,13 +221,25 @@ public record ClusterHandle(Installation installation, Path directory) {
 
     /**
      * Waits until the cluster has completed the requests of other commands, also of killed ones.
+     * Like those, it has no timeout, because volumes have any size.
+     *
+     * @param out is told the reason if that takes more than a second
      */
-    public void awaitRequests() {
+    public void awaitRequests(PrintStream out) {
+        var notice =
+                new CompletableFuture<String>()
+                        .completeOnTimeout(
+                                "Waiting until Kaptan has saved or loaded a snapshot.",
+                                1,
+                                TimeUnit.SECONDS);
+        notice.thenAccept(out::println);
         try {
             request("sync");
         } catch (IOException | IllegalArgumentException unanswered) {
             // The cluster has exited, or runs an earlier release. The caller's next request shows
             // which.
+        } finally {
+            notice.cancel(false);
         }
     }
 
