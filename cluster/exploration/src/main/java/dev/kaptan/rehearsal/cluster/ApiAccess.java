@@ -19,11 +19,14 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** The rehearsal's own requests. All methods throw {@link ApiException}. Thread-safe. */
 final class ApiAccess {
 
     private static final String JSON = "application/json";
+    private static final int ATTEMPTS = 5;
+    private static final int TOO_MANY_REQUESTS = 429;
 
     private final ClusterGateway gateway;
     private final UserClient discovery;
@@ -45,6 +48,32 @@ final class ApiAccess {
             metadata.put("namespace", ref.namespace());
         }
         return object;
+    }
+
+    /**
+     * Makes requests, and repeats them after a conflict with an operator or a failure of the
+     * server.
+     *
+     * @param purpose continues "cannot"
+     * @return null if the server rejects them for good
+     * @throws IllegalArgumentException if every attempt fails
+     */
+    static <T> @Nullable T unlessRejected(String purpose, Supplier<T> requests) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return requests.get();
+            } catch (ApiException e) {
+                if (e.code() < HttpURLConnection.HTTP_INTERNAL_ERROR
+                        && e.code() != HttpURLConnection.HTTP_CONFLICT
+                        && e.code() != TOO_MANY_REQUESTS) {
+                    return null;
+                }
+                if (attempt == ATTEMPTS) {
+                    throw new IllegalArgumentException(
+                            "cannot " + purpose + ": " + e.getMessage(), e);
+                }
+            }
+        }
     }
 
     /** Returns the kind's entry in discovery, or null if it is not served. */

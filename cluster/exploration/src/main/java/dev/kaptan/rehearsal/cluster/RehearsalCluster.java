@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +43,6 @@ import java.util.stream.Stream;
 /** A cluster in memory that calls no webhook, and whose clock skips all waits. For one thread. */
 public final class RehearsalCluster implements AutoCloseable {
 
-    private static final int COMPARE_ATTEMPTS = 5;
     private static final Duration TIMEOUT = CpuQuota.stretch(Duration.ofMinutes(2));
     private static final Duration TIMER_STEP = Duration.ofMillis(100);
 
@@ -353,24 +351,19 @@ public final class RehearsalCluster implements AutoCloseable {
     /**
      * Compares an object with what its manifest alone gives, by replacing it in a dry run.
      *
-     * @return null if it does not exist, or cannot be replaced
+     * @return null if it does not exist, or the API server rejects the manifest
+     * @throws IllegalArgumentException if neither is known
      */
     public Transition.@Nullable Comparison compare(ObjectRef ref, Manifest manifest) {
         var object = ApiAccess.placed(manifest.object(), ref);
-        for (int attempt = 1; ; attempt++) {
-            try {
-                var live = api.get(object);
-                Json.ensureObject(object, "metadata")
-                        .set("resourceVersion", Json.at(live, "metadata", "resourceVersion"));
-                return new Transition.Comparison(live, api.tryReplace(object));
-            } catch (ApiException rejection) {
-                // An operator may have written the object in between.
-                if (rejection.code() != HttpURLConnection.HTTP_CONFLICT
-                        || attempt == COMPARE_ATTEMPTS) {
-                    return null;
-                }
-            }
-        }
+        return ApiAccess.unlessRejected(
+                "compare " + ref + " with its manifest",
+                () -> {
+                    var live = api.get(object);
+                    Json.ensureObject(object, "metadata")
+                            .set("resourceVersion", Json.at(live, "metadata", "resourceVersion"));
+                    return new Transition.Comparison(live, api.tryReplace(object));
+                });
     }
 
     /** Returns each assumption so far, with the first object that has needed it. */
