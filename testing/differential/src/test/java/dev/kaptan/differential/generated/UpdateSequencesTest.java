@@ -95,7 +95,7 @@ class UpdateSequencesTest {
                                     .toList();
                     var steps = record(upstream.client(), example, writes);
                     var found = replay(kaptan.client(), example, steps);
-                    if (!found.isEmpty()) {
+                    if (found.stream().anyMatch(UpdateSequencesTest::dependsOnTime)) {
                         awaitNextSecond();
                         steps = record(upstream.client(), example, writes);
                         awaitNextSecond();
@@ -123,6 +123,10 @@ class UpdateSequencesTest {
      * Managed fields are sorted by their time in seconds, and a new order is a change. So a write
      * may be a no-op only if the sequence fits into one second.
      */
+    private static boolean dependsOnTime(Difference difference) {
+        return Stream.of("managedFields", "resourceVersion").anyMatch(difference.path()::contains);
+    }
+
     private static void awaitNextSecond() throws InterruptedException {
         Thread.sleep(1000 - System.currentTimeMillis() % 1000);
     }
