@@ -10,9 +10,7 @@ import dev.kaptan.api.engine.storage.cache.SelectableFieldIndex;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
-import dev.kaptan.api.model.builtin.extension.CrdStrategy;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.PartialJson;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.StorageConversion;
@@ -148,11 +146,8 @@ final class StoredResource implements AutoCloseable {
         try {
             byte[] json = decrypt(entry);
             KindStrategy strategy = versions.getFirst().strategy();
-            // The spec of a CRD can have a megabyte, and no selector reads it.
             ObjectNode tree =
-                    strategy instanceof CrdStrategy
-                            ? PartialJson.except(json, List.of("spec"), (from, to) -> Json.object())
-                            : Json.parseObject(json);
+                    strategy.customSchema() == null ? fields.parse(json) : Json.parseObject(json);
             boolean revised = strategy.coerceStored(tree);
             return CachedObject.of(
                     fields,

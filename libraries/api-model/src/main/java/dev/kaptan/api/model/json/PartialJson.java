@@ -35,6 +35,41 @@ public final class PartialJson {
         }
     }
 
+    /**
+     * Parses only the fields that a mask has too, in which an empty object stands for a whole
+     * value. The rest is checked for syntax errors, but takes no memory.
+     */
+    public static ObjectNode only(byte[] json, JsonNode mask) {
+        try (JsonParser parser = open(json)) {
+            ObjectNode object = select(parser, mask);
+            if (parser.nextToken() != null) {
+                throw new MalformedBodyException("the document goes on after its end", 0);
+            }
+            return object;
+        } catch (JacksonException e) {
+            throw MalformedBodyException.of(e);
+        }
+    }
+
+    private static ObjectNode select(JsonParser parser, JsonNode mask) {
+        ObjectNode object = Json.object();
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+            String name = parser.currentName();
+            JsonNode wanted = mask.get(name);
+            boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+            if (wanted == null) {
+                parser.skipChildren();
+            } else {
+                object.set(
+                        name,
+                        isObject && !wanted.isEmpty()
+                                ? select(parser, wanted)
+                                : MergingJsonReader.read(parser));
+            }
+        }
+        return object;
+    }
+
     /** Parses the fields of an object up to and including the given one. */
     public static ObjectNode upTo(byte[] json, String field) {
         try (JsonParser parser = open(json)) {

@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.storage.cache;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.PartialJson;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.SelectableField;
 import dev.kaptan.api.model.kind.StorageConversion;
@@ -42,6 +43,9 @@ public final class SelectableFieldIndex {
 
     private final List<IndexedField> columns;
 
+    /** The fields that selectors read; null if a conversion needs the whole object. */
+    private final @Nullable ObjectNode mask;
+
     public SelectableFieldIndex(List<Kind> versions) {
         this.columns =
                 versions.stream()
@@ -50,6 +54,21 @@ public final class SelectableFieldIndex {
                                         .map(field -> IndexedField.of(version, field)))
                         .distinct()
                         .toList();
+        this.mask = columns.stream().anyMatch(each -> each.form() != null) ? null : maskOf(columns);
+    }
+
+    private static ObjectNode maskOf(List<IndexedField> columns) {
+        ObjectNode mask = Json.object();
+        Json.ensureObject(mask, "metadata", "labels");
+        columns.stream()
+                .flatMap(each -> each.field().paths().stream())
+                .forEach(path -> Json.ensureObject(mask, path.split("\\.")));
+        return mask;
+    }
+
+    /** Parses at least the labels and the selectable fields of a stored object. */
+    public ObjectNode parse(byte[] stored) {
+        return mask == null ? Json.parseObject(stored) : PartialJson.only(stored, mask);
     }
 
     /** Returns the object's values for all selectable fields, in index order. */
