@@ -4,9 +4,6 @@ import static dev.kaptan.testing.Polling.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.kaptan.service.tls.TlsContexts;
 import dev.kaptan.standalone.install.CommandLineBuilder;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.FreePort;
@@ -18,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,7 +30,6 @@ import java.util.stream.Stream;
 class NativeExecutableIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final int MAX_CONNECTIONS = 4000;
     private static final Path JVM = Path.of("../target/kaptan/bin/kaptan").toAbsolutePath();
 
     @TempDir Path home;
@@ -129,7 +123,7 @@ class NativeExecutableIT {
     @Test
     void aProcessThatRunsOutOfHeapRestartsWithEveryAcknowledgedWrite() throws IOException {
         up(executable).orThrow();
-        get("create configmap before");
+        kubectl("create --validate=false -f -").withInput(largeObject()).run(TIMEOUT).orThrow();
         run(executable, "down").orThrow();
         // Kaptan's limits protect every heap size that --memory accepts, so this one is smaller.
         var supervisor =
@@ -148,35 +142,27 @@ class NativeExecutableIT {
                     .until(() -> kubectl("create configmap kept").run(TIMEOUT).exitCode() == 0);
             var exhausted = process("kaptan");
 
-            connectUntilItExits(exhausted);
+            // Limits refuse large bodies and many connections, so a small request does it.
+            kubectl("patch podtemplate before -p {\"template\":{\"spec\":{\"hostname\":\"a\"}}}")
+                    .run(TIMEOUT);
 
             await(TIMEOUT).until(() -> !exhausted.isAlive());
-            await(TIMEOUT)
-                    .until(() -> kubectl("get configmap before kept").run(TIMEOUT).exitCode() == 0);
+            await(TIMEOUT).until(() -> kubectl("get configmap kept").run(TIMEOUT).exitCode() == 0);
             assertThat(run(executable, "status").output()).contains("restarts 1", "memory");
+            assertThat(get("get --raw /api/v1/namespaces/default/podtemplates/before"))
+                    .contains("args");
         }
     }
 
-    /** Each idle connection holds about 20 KB of the heap. */
-    private void connectUntilItExits(ProcessHandle server) throws IOException {
-        var url = URI.create(get("config view -o jsonpath={..server}"));
-        var sockets = new ArrayList<Socket>();
-        try {
-            while (server.isAlive() && sockets.size() < MAX_CONNECTIONS) {
-                var socket =
-                        TlsContexts.insecure()
-                                .getSocketFactory()
-                                .createSocket(url.getHost(), url.getPort());
-                sockets.add(socket);
-                socket.getOutputStream().write("GET /version HTTP/1.1\r\n".getBytes(UTF_8));
-            }
-        } catch (IOException exited) {
-            // The caller checks that it has.
-        } finally {
-            for (var socket : sockets) {
-                socket.close();
-            }
-        }
+    /**
+     * Returns an object that no controller reads, and that takes 20 times its size when decoded.
+     */
+    private static String largeObject() {
+        return """
+        {"apiVersion":"v1","kind":"PodTemplate","metadata":{"name":"before"},
+        "template":{"spec":{"containers":[{"name":"a","image":"a","args":[%s"a"]}]}}}
+        """
+                .formatted("\"a\",".repeat(300_000));
     }
 
     @Test
