@@ -9,6 +9,8 @@ import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.join.BootstrapResourceCreator;
@@ -20,6 +22,7 @@ import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.pki.ControlPlaneKeys;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 
+import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -120,7 +123,11 @@ public final class TokenCommand {
             var plane = ControlPlaneConfig.read(dataDirectory);
             var server =
                     plane == null
-                            ? advertisedEndpoint(client)
+                            ? advertisedEndpoint(
+                                    client,
+                                    new ConfigFile(dataDirectory)
+                                            .read()
+                                            .get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS))
                             : plane.address() + ":" + plane.port();
             var ca = Files.readString(new DataDirectoryLayout(dataDirectory).caCertificate());
             requireCaInUse(cluster, ca, client);
@@ -201,7 +208,7 @@ public final class TokenCommand {
     private static String joinChart(Path kubeconfig, IpPrefix pods, Duration ttl)
             throws InterruptedException {
         try (var client = ApiClientFactory.client(kubeconfig)) {
-            var server = advertisedEndpoint(client);
+            var server = advertisedEndpoint(client, null);
             var encoded = client.getConfiguration().getCaCertData();
             if (encoded == null) {
                 throw new IllegalArgumentException(
@@ -229,11 +236,19 @@ public final class TokenCommand {
 
     /**
      * Returns the API server's host and port from the Endpoints of the Service {@code kubernetes}.
+     *
+     * @param preferred the address to choose among several. After a crash, the server's former
+     *     address stays in them until its lease expires
      */
-    private static String advertisedEndpoint(KubernetesClient client) {
+    private static String advertisedEndpoint(KubernetesClient client, @Nullable String preferred) {
         var endpoints = client.endpoints().inNamespace("default").withName("kubernetes").get();
         var subset = endpoints.getSubsets().getFirst();
-        var address = subset.getAddresses().getFirst().getIp();
+        var addresses = subset.getAddresses().stream().map(EndpointAddress::getIp).toList();
+        var address =
+                addresses.stream()
+                        .filter(each -> each.equals(preferred))
+                        .findFirst()
+                        .orElse(addresses.getFirst());
         if (address.startsWith("127.")) {
             throw new IllegalArgumentException(
                     "this cluster is not reachable from other hosts: restart it with kaptan up"

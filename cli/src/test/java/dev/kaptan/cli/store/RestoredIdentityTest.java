@@ -115,6 +115,14 @@ class RestoredIdentityTest {
                                         key.getBytes(UTF_8), value, 0, false, false, false));
                     });
         }
+        store.apply(
+                new KvOperation.Put(
+                        "/registry/masterleases/192.0.2.1".getBytes(UTF_8),
+                        "{}".getBytes(UTF_8),
+                        0,
+                        false,
+                        false,
+                        false));
         RestoredClusterState.of(store, 1, "test").write(original.resolve("state"));
         new StoreTopology(original).record(1);
     }
@@ -189,6 +197,7 @@ class RestoredIdentityTest {
                 .isEqualTo("172.24.0.254");
         assertThat(read("services/specs/default/web", "/spec/externalIPs/0"))
                 .isEqualTo("192.0.2.1");
+        assertThat(read("masterleases/", "")).isEqualTo("absent");
         assertThat(read("pods/", "/status/podIP")).isEmpty();
         var uid = read("pods/", "/metadata/uid");
         assertThat(uid)
