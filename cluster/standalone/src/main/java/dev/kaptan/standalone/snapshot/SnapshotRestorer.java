@@ -93,8 +93,7 @@ public record SnapshotRestorer(Path dataDirectory) {
             SavedCluster saved, @Nullable Path savedVolumes, @Nullable SnapshotManifest origin)
             throws IOException {
         try (var objects = new StoredObjects(saved.store(), dataDirectory)) {
-            // Until these expire, the Service "kubernetes" would lead to the original's API
-            // servers.
+            // They would keep the original's API servers in the Service "kubernetes".
             objects.delete("masterleases/");
             if (saved.isExport()) {
                 if (origin != null && !origin.isOf(dataDirectory)) {
