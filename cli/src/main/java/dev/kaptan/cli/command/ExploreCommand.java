@@ -1,12 +1,10 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.OperatorExploration;
 import dev.kaptan.exploration.judge.RunSettings;
-import dev.kaptan.exploration.manifest.Manifest;
-import dev.kaptan.exploration.manifest.ManifestFiles;
-import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.process.OperatorProgram;
 import dev.kaptan.exploration.property.CheckSelection;
 import dev.kaptan.exploration.report.Baseline;
@@ -24,6 +22,7 @@ import dev.kaptan.standalone.process.EmbeddedNode;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -56,8 +55,7 @@ import java.util.stream.Collectors;
                     + " be explored."
         },
         footer = {
-            "  kaptan explore --crds config/crd --apply config/samples --deployment config/manager"
-                    + " -- ./bin/manager",
+            "  kaptan explore --install config/default --apply config/samples -- ./bin/manager",
             "  kaptan explore --crds crds.yaml --rbac rbac.yaml --test ./e2e.sh -- java -jar"
                     + " operator.jar"
         })
@@ -80,61 +78,7 @@ final class ExploreCommand implements Callable<Integer> {
                         + " arguments of its Deployment")
     private List<String> command = new ArrayList<>();
 
-    @Option(
-            names = "--crds",
-            paramLabel = "PATH",
-            arity = "1..*",
-            description = "File or folder with CRDs")
-    private List<Path> crds = new ArrayList<>();
-
-    @Option(
-            names = "--apply",
-            paramLabel = "PATH",
-            arity = "1..*",
-            description = "Samples that the scenarios create, edit and delete")
-    private List<Path> samples = new ArrayList<>();
-
-    @Option(
-            names = "--then",
-            paramLabel = "PATH",
-            description = "Later versions of the samples; repeat it for a sequence of edits")
-    private List<Path> sequence = new ArrayList<>();
-
-    @Option(
-            names = "--deployment",
-            paramLabel = "PATH",
-            arity = "1..*",
-            description =
-                    "The operator's Deployment, from which it gets arguments, variables, a"
-                            + " namespace and a Pod")
-    private List<Path> deployment = new ArrayList<>();
-
-    @Option(
-            names = "--setup",
-            paramLabel = "PATH",
-            arity = "1..*",
-            description = "Objects that exist before the operator starts")
-    private List<Path> setup = new ArrayList<>();
-
-    @Option(
-            names = "--rbac",
-            paramLabel = "PATH",
-            arity = "1..*",
-            description = "The operator's roles and bindings (default: it is an administrator)")
-    private List<Path> rbac = new ArrayList<>();
-
-    @Option(
-            names = "--webhooks",
-            paramLabel = "PATH",
-            arity = "1..*",
-            description = "The operator's webhook configurations")
-    private List<Path> webhooks = new ArrayList<>();
-
-    @Option(
-            names = "--webhook-port",
-            paramLabel = "PORT",
-            description = "Where the operator serves them (default ${DEFAULT-VALUE})")
-    private int webhookPort = 9443;
+    @Mixin private ExploreManifestOptions files = new ExploreManifestOptions();
 
     @Option(
             names = "--webhook-cert-dir",
@@ -154,14 +98,6 @@ final class ExploreCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             description = "How long that command may take (default ${DEFAULT-VALUE})")
     private String testTimeout = "5m";
-
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAME",
-            description =
-                    "Namespace of the operator, and of objects without one (default: the"
-                            + " Deployment's, the first sample's, or explore)")
-    private @Nullable String namespace;
 
     @Option(
             names = "--only",
@@ -264,7 +200,9 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Simulated nodes (default ${DEFAULT-VALUE})")
+            description =
+                    "Simulated nodes; more are added if the samples' Pods need them (default"
+                            + " ${DEFAULT-VALUE})")
     private int nodes = 1;
 
     @Option(
@@ -313,8 +251,10 @@ final class ExploreCommand implements Callable<Integer> {
         return new EmbeddedNode(UserDirectories.cache().resolve("kaptan/explore"));
     }
 
-    private int explore(@Nullable RealNodes node, BooleanSupplier interrupted) throws IOException {
-        var exploration = exploration(node);
+    private int explore(@Nullable RealNodes node, BooleanSupplier interrupted)
+            throws IOException, InterruptedException {
+        var inputs = files.read();
+        var exploration = exploration(inputs, node);
         var accepted =
                 baseline == null || updateBaseline
                         ? Baseline.NONE
@@ -325,6 +265,11 @@ final class ExploreCommand implements Callable<Integer> {
         Files.deleteIfExists(xml);
         var out = spec.commandLine().getOut();
         out.println("Exploring " + shellWords(command) + ", first without faults");
+        if (!inputs.leftOut().isEmpty()) {
+            out.println(
+                    TerminalSanitizer.of(
+                            "  Not installed: " + String.join(", ", inputs.leftOut())));
+        }
         out.flush();
         var progress =
                 new ExploreProgress(
@@ -353,7 +298,8 @@ final class ExploreCommand implements Callable<Integer> {
                 DurableFiles.Mode.READABLE);
     }
 
-    private OperatorExploration exploration(@Nullable RealNodes node) throws IOException {
+    private OperatorExploration exploration(
+            ExploreManifestOptions.Inputs inputs, @Nullable RealNodes node) {
 
         if (updateBaseline
                 && (baseline == null || replay != null || time != null || !only.isEmpty())) {
@@ -362,7 +308,12 @@ final class ExploreCommand implements Callable<Integer> {
                             + " --only and --time");
         }
         requireNoPodToken(inPod);
-        var properties = CheckSelection.properties(only, skipped, test != null, !rbac.isEmpty());
+        var properties =
+                CheckSelection.properties(
+                        only,
+                        skipped,
+                        test != null,
+                        !inputs.manifests().roles().objects().isEmpty());
         // A test may use a database or a port of this host.
         int defaultJobs =
                 test != null || node != null
@@ -374,10 +325,10 @@ final class ExploreCommand implements Callable<Integer> {
                         command,
                         test,
                         GoDuration.parseNonNegative(testTimeout),
-                        webhookPort,
+                        inputs.webhookPort(),
                         certificateDirectory,
                         Objects.requireNonNullElse(jobs, defaultJobs)),
-                manifests(),
+                inputs.manifests(),
                 new OperatorExploration.ClusterOptions(
                         KubernetesRelease.parse(version), nodes, disabled, node),
                 new RunSettings(
@@ -404,31 +355,6 @@ final class ExploreCommand implements Callable<Integer> {
                     "the operator could reach the cluster that runs this Pod; set"
                             + " automountServiceAccountToken: false, or pass --in-pod");
         }
-    }
-
-    private OperatorManifests manifests() throws IOException {
-        var later = new ArrayList<List<Manifest>>();
-        for (var each : sequence) {
-            later.add(read("--then", List.of(each)));
-        }
-        return OperatorManifests.of(
-                new OperatorManifests.Sources(
-                        read("--crds", crds),
-                        ManifestFiles.read(setup),
-                        read("--apply", samples),
-                        later,
-                        read("--rbac", rbac),
-                        read("--webhooks", webhooks),
-                        read("--deployment", deployment),
-                        namespace));
-    }
-
-    private static List<Manifest> read(String option, List<Path> paths) throws IOException {
-        var found = ManifestFiles.read(paths);
-        if (found.isEmpty() && !paths.isEmpty()) {
-            throw new IllegalArgumentException(option + " has no objects");
-        }
-        return found;
     }
 
     private Map<String, List<String>> ignoredFields() {

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.exploration.Progress;
+import dev.kaptan.exploration.process.OutputTail;
 import dev.kaptan.exploration.property.FirstRun;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
@@ -40,11 +41,22 @@ final class ExploreProgress implements Progress {
     }
 
     @Override
+    public void startsAgain(List<String> assumptions, List<String> leftOut) {
+        assumptions.forEach(line -> print(out, "  Assuming: " + line));
+        leftOut.forEach(line -> print(out, "  Leaving out " + line));
+    }
+
+    @Override
     public void firstRun(FirstRun run, int jobs) {
         run.status().forEach(line -> print(out, "  " + line));
         if (!run.problems().isEmpty()) {
             print(out, "The operator did not get through its work, so no check will pass:");
             run.problems().forEach(line -> print(out, "  " + line));
+            var output = run.run().trace().diagnostics();
+            if (!output.isEmpty()) {
+                print(out, "Its last output:");
+                OutputTail.lastLines(output).lines().forEach(line -> print(out, line));
+            }
         }
         print(out, jobs == 1 ? "Checking" : "Checking, with %d runs at once".formatted(jobs));
         reportedAt = clock.instant();

@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -48,6 +49,9 @@ public record OperatorExploration(
         CheckSelection selection) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
+    /** One thing that the operator lacks may hide another. */
+    private static final int MAX_FIRST_RUNS = 8;
+
     /**
      * The cluster of each run.
      *
@@ -59,6 +63,10 @@ public record OperatorExploration(
             int nodes,
             List<String> disabled,
             @Nullable RealNodes realNodes) {
+
+        ClusterOptions with(int simulatedNodes) {
+            return new ClusterOptions(release, simulatedNodes, disabled, realNodes);
+        }
 
         /** Starts a cluster whose {@code kubernetes} Service advertises a port. */
         public TestCluster start(int port) {
@@ -85,54 +93,92 @@ public record OperatorExploration(
             Baseline baseline,
             UnaryOperator<String> replayCommand)
             throws IOException {
-        var subject =
-                new Subject(
-                        manifests, program.test() != null, cluster.realNodes() != null, selection);
-        try (var testbeds =
-                new ProcessTestbeds(
-                        program, manifests, settings, cluster::start, cluster.realNodes())) {
-            var checker =
-                    new PropertyChecker(
-                            Explorer.on(testbeds, settings), subject, new MonotonicClock());
-            BooleanSupplier isStopped = () -> interrupted.getAsBoolean() || checker.isOutOfTime();
-            var first = firstRun(checker, isStopped);
-            requireExplorable(first, testbeds);
-            int jobs = testbeds.allowParallelRuns();
-            progress.firstRun(first, jobs);
-            var pool = new CheckPool(checker, progress, jobs, isStopped);
-            boolean finished = pool.run();
-            var problems = checker.problems();
-            var results =
-                    pool.results().stream()
-                            .map(each ->
-                                    problems.isEmpty()
-                                                    || !(each.outcome() instanceof Outcome.Passed)
-                                            ? each
-                                            : new CheckResult(
-                                                    each.check(), PropertyRules.STUCK, each.time()))
-                            .toList();
-            var notes = checker.notes(finished);
-            var reason =
-                    interrupted.getAsBoolean()
-                            ? "the exploration was interrupted"
-                            : "the time was up";
-            pool.unfinished(selection.properties())
-                    .forEach(each ->
-                            PropertyChecker.note(
-                                    notes,
-                                    PropertyRules.NOT_CHECKED,
-                                    each + ", because " + reason));
-            testbeds.limitations().forEach(each -> PropertyChecker.note(notes, "This host", each));
-            return new ExplorationReport(
-                    results,
-                    problems,
-                    problems.isEmpty() && hasChecked(results),
-                    notes,
-                    checker.runs(),
-                    checker.elapsed(),
-                    baseline,
-                    replayCommand);
+
+        var clock = new MonotonicClock();
+        var start = clock.instant();
+        boolean simulated = cluster.realNodes() == null;
+        var surroundings = new Surroundings(manifests, cluster.nodes());
+        for (int attempt = 1; ; attempt++) {
+            var subject =
+                    new Subject(
+                            surroundings.manifests(),
+                            program.test() != null,
+                            !simulated,
+                            selection);
+            try (var testbeds = testbeds(surroundings)) {
+                var checker =
+                        new PropertyChecker(Explorer.on(testbeds, settings), subject, clock, start);
+                BooleanSupplier isStopped =
+                        () -> interrupted.getAsBoolean() || checker.isOutOfTime();
+                var first = firstRun(checker, isStopped);
+                var next =
+                        attempt < MAX_FIRST_RUNS
+                                ? surroundings.adaptedTo(first, simulated)
+                                : surroundings;
+                if (next.equals(surroundings)) {
+                    requireExplorable(first, testbeds);
+                    int jobs = testbeds.allowParallelRuns();
+                    progress.firstRun(first, jobs);
+                    var pool = new CheckPool(checker, progress, jobs, isStopped);
+                    boolean finished = pool.run();
+                    var results = results(pool, checker);
+                    var notes = checker.notes(finished);
+                    addUnfinished(notes, pool, interrupted.getAsBoolean());
+                    testbeds.limitations()
+                            .forEach(each -> PropertyChecker.note(notes, "This host", each));
+                    surroundings
+                            .assumptions()
+                            .forEach(each -> PropertyChecker.note(notes, "Assumed", each));
+                    return new ExplorationReport(
+                            results,
+                            checker.problems(),
+                            surroundings.leftOut(),
+                            hasChecked(results),
+                            notes,
+                            checker.runs(),
+                            checker.elapsed(),
+                            baseline,
+                            replayCommand);
+                }
+                progress.startsAgain(
+                        added(surroundings.assumptions(), next.assumptions()),
+                        added(surroundings.leftOut(), next.leftOut()));
+                surroundings = next;
+            }
         }
+    }
+
+    private ProcessTestbeds testbeds(Surroundings surroundings) throws IOException {
+        return new ProcessTestbeds(
+                program,
+                surroundings.manifests(),
+                settings,
+                port -> surroundings.prepare(cluster.with(surroundings.nodes()).start(port)),
+                cluster.realNodes());
+    }
+
+    private static List<String> added(List<String> before, List<String> after) {
+        return after.stream().filter(each -> !before.contains(each)).toList();
+    }
+
+    /** Withdraws the passes if a later run has shown that the operator is stuck. */
+    private static List<CheckResult> results(CheckPool pool, PropertyChecker checker) {
+        boolean stuck = !checker.problems().isEmpty();
+        return pool.results().stream()
+                .map(each ->
+                        stuck && each.outcome() instanceof Outcome.Passed
+                                ? new CheckResult(each.check(), PropertyRules.STUCK, each.time())
+                                : each)
+                .toList();
+    }
+
+    private void addUnfinished(
+            Map<String, List<String>> notes, CheckPool pool, boolean interrupted) {
+        var reason = interrupted ? "the exploration was interrupted" : "the time was up";
+        pool.unfinished(selection.properties())
+                .forEach(each ->
+                        PropertyChecker.note(
+                                notes, PropertyRules.NOT_CHECKED, each + ", because " + reason));
     }
 
     /**

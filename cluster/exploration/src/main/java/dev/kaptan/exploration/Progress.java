@@ -12,6 +12,14 @@ import java.util.List;
 /** Is told how far an exploration has come, on the thread that runs it. */
 public interface Progress {
     /**
+     * The first run is repeated in other surroundings.
+     *
+     * @param assumptions a sentence for each thing that the cluster now has
+     * @param leftOut the reason for each sample that is given up
+     */
+    void startsAgain(List<String> assumptions, List<String> leftOut);
+
+    /**
      * @param jobs how many runs will take place at once
      */
     void firstRun(FirstRun run, int jobs);

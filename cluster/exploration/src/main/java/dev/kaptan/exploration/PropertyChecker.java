@@ -36,11 +36,18 @@ public final class PropertyChecker {
     private final Map<Property, Integer> overBudget = new ConcurrentSkipListMap<>();
 
     public PropertyChecker(Explorer explorer, Subject subject, InstantSource clock) {
+        this(explorer, subject, clock, clock.instant());
+    }
+
+    /**
+     * @param start when the limit of time began to count
+     */
+    PropertyChecker(Explorer explorer, Subject subject, InstantSource clock, Instant start) {
         this.explorer = explorer;
         rules = new PropertyRules(subject);
         selection = subject.selection();
         this.clock = clock;
-        start = clock.instant();
+        this.start = start;
     }
 
     public FirstRun firstRun() {

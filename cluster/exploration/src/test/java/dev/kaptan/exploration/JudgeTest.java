@@ -279,7 +279,11 @@ class JudgeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"scaling down is not supported, Noted", "in progress, Failed"})
+    @CsvSource({
+        "scaling down is not supported, Noted",
+        "changes are ignored, Noted",
+        "in progress, Failed"
+    })
     void aRefusalThatTheStatusExplainsIsANote(String message, String outcome) {
         explore(
                 "level-triggered",
@@ -394,12 +398,13 @@ class JudgeTest {
                 run -> {
                     correct(run);
                     run.output =
-                            "err=\"no matches for kind \\\"Route\\\" in version\"\n".repeat(errors);
+                            "err=\"no matches for kind \\\"Route\\\" in version \\\"example.com/v1\\\"\"\n"
+                                    .repeat(errors);
                 });
 
         assertThat(checker.firstRun().problems())
                 .hasSize(problems)
-                .allMatch(each -> each.contains("kind Route;"));
+                .allMatch(each -> each.contains("kind Route in example.com/v1"));
     }
 
     @Test

@@ -58,7 +58,7 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
                     Duration.ofSeconds(10),
                     Duration.ofMinutes(1),
                     Map.of());
-    private static final OperatorManifests MANIFESTS =
+    static final OperatorManifests MANIFESTS =
             OperatorManifests.of(
                     new OperatorManifests.Sources(
                             ManifestFiles.parse(

@@ -1,6 +1,11 @@
 package dev.kaptan.exploration.judge;
 
+import dev.kaptan.exploration.manifest.Manifest;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Ends a run before it has a final state. */
 public final class RunFailure extends RuntimeException {
@@ -26,14 +31,41 @@ public final class RunFailure extends RuntimeException {
     }
 
     private final Reason reason;
+    private final transient Map<Manifest, String> rejected;
 
     public RunFailure(Reason reason, String message) {
         this(reason, message, null);
     }
 
     public RunFailure(Reason reason, String message, @Nullable Throwable cause) {
+        this(reason, message, cause, Map.of());
+    }
+
+    private RunFailure(
+            Reason reason,
+            String message,
+            @Nullable Throwable cause,
+            Map<Manifest, String> rejected) {
         super(message, cause);
         this.reason = reason;
+        this.rejected = rejected;
+    }
+
+    /** Returns the failure of a step in which the API server has rejected at least one manifest. */
+    public static RunFailure rejecting(Map<Manifest, ? extends RuntimeException> errors) {
+        var messages = new LinkedHashMap<Manifest, String>();
+        errors.forEach((manifest, error) ->
+                messages.put(manifest, manifest.source() + ": " + error.getMessage()));
+        return new RunFailure(
+                Reason.REJECTED,
+                String.join("\n", messages.values()),
+                errors.values().iterator().next(),
+                messages);
+    }
+
+    /** Returns the error for each manifest that the API server has rejected. */
+    public Map<Manifest, String> rejected() {
+        return rejected;
     }
 
     public Reason reason() {

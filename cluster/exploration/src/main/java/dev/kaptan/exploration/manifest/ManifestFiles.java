@@ -59,6 +59,11 @@ public final class ManifestFiles {
                 .toList();
     }
 
+    /** Returns whether a path is a directory with a kustomization. */
+    public static boolean isKustomization(Path path) throws IOException {
+        return Files.isDirectory(path) && !Kustomization.of(path).fields().isEmpty();
+    }
+
     private void add(Path path) throws IOException {
         if (!visited.add(path.toRealPath())) {
             return;

@@ -1,6 +1,8 @@
 package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ImageReference;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,9 +37,10 @@ public record OperatorDeployment(Manifest manifest) {
     /**
      * Returns the only Deployment, or else the first that is named like an operator.
      *
+     * @param option for the error
      * @throws IllegalArgumentException if there is none
      */
-    static OperatorDeployment among(List<Manifest> manifests) {
+    static OperatorDeployment among(List<Manifest> manifests, String option) {
         var found =
                 manifests.stream()
                         .filter(each ->
@@ -51,7 +54,7 @@ public record OperatorDeployment(Manifest manifest) {
                                                 .isEmpty())
                         .toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("--deployment has no Deployment with a container");
+            throw new IllegalArgumentException(option + " has no Deployment with a container");
         }
         return new OperatorDeployment(
                 found.stream()
@@ -78,6 +81,25 @@ public record OperatorDeployment(Manifest manifest) {
                                 .filter(each -> !Json.text(each, "name").contains("proxy"))
                                 .findFirst())
                 .orElse(all.getFirst());
+    }
+
+    /** Returns whether a Service selects the operator's Pod. */
+    boolean isSelectedBy(Manifest service) {
+        var labels = Json.at(manifest.object(), "spec", "template", "metadata", "labels");
+        return Json.at(service.object(), "spec", "selector")
+                .propertyStream()
+                .allMatch(each -> each.getValue().equals(labels.path(each.getKey())));
+    }
+
+    /** Returns the number of a Service's target port, which may be a name; 0 if it is unknown. */
+    int portNumber(JsonNode target) {
+        return target.isNumber()
+                ? target.asInt()
+                : Json.objectsAt(container(), "ports").stream()
+                        .filter(each -> each.path("name").equals(target))
+                        .mapToInt(each -> each.path("containerPort").asInt(0))
+                        .findFirst()
+                        .orElse(0);
     }
 
     String account() {
@@ -167,7 +189,7 @@ public record OperatorDeployment(Manifest manifest) {
                             }
                             spec.put("serviceAccountName", account)
                                     .putArray("containers")
-                                    .add(container().deepCopy().without("volumeMounts"));
+                                    .add(simulatedContainer());
                         });
         var replicaSet =
                 deployment.with(object -> {
@@ -192,5 +214,19 @@ public record OperatorDeployment(Manifest manifest) {
                         .put("kind", "Pod");
         Json.ensureObject(pod, "metadata").put("name", podName()).put("namespace", namespace);
         return List.of(new Manifest(manifest.source(), pod), replicaSet, deployment);
+    }
+
+    /**
+     * The operator's Pod must be ready at once, also if its image is a placeholder of the build.
+     */
+    private ObjectNode simulatedContainer() {
+        var copy = container().deepCopy();
+        copy.remove(List.of("volumeMounts", "startupProbe", "readinessProbe", "livenessProbe"));
+        try {
+            ImageReference.check(Json.text(copy, "image"));
+            return copy;
+        } catch (ContainerRuntimeException placeholder) {
+            return copy.put("image", "operator");
+        }
     }
 }

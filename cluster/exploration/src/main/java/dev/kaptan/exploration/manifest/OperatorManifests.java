@@ -6,12 +6,14 @@ import dev.kaptan.api.model.json.Json;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,7 +73,7 @@ public record OperatorManifests(
         var deployment =
                 sources.deployment().isEmpty()
                         ? null
-                        : OperatorDeployment.among(sources.deployment());
+                        : OperatorDeployment.among(sources.deployment(), "--deployment");
         var namespace =
                 Objects.requireNonNullElseGet(
                         sources.namespace(), () -> namespace(sources, deployment));
@@ -82,8 +84,15 @@ public record OperatorManifests(
                         .collect(
                                 Collectors.partitioningBy(
                                         each -> !custom || definition(crds, each).isPresent()));
+        // kubectl would put a sample without a namespace beside those that name this one.
+        var ofSamples =
+                sources.namespace() == null
+                                && sources.samples().stream()
+                                        .anyMatch(each -> each.namespace().equals("default"))
+                        ? "default"
+                        : namespace;
         var setup = new ArrayList<>(sources.setup());
-        setup.addAll(byRole.getOrDefault(false, List.of()));
+        setup.addAll(placed(byRole.getOrDefault(false, List.of()), crds, ofSamples));
         // The Pods that the operator creates may need the accounts that it ships.
         Stream.concat(
                         sources.deployment().stream()
@@ -98,7 +107,7 @@ public record OperatorManifests(
         if (deployment != null) {
             setup.addAll(deployment.requiredSecrets()); // after those that have data
         }
-        var samples = placed(byRole.getOrDefault(true, List.of()), crds, namespace);
+        var samples = placed(byRole.getOrDefault(true, List.of()), crds, ofSamples);
         var account = deployment == null ? "operator" : deployment.account();
         return new OperatorManifests(
                 namespace,
@@ -108,7 +117,7 @@ public record OperatorManifests(
                 sequence(
                         samples,
                         sources.then().stream()
-                                .map(each -> placed(each, crds, namespace))
+                                .map(each -> placed(each, crds, ofSamples))
                                 .toList()),
                 sources.rbac().isEmpty()
                         ? OperatorRoles.none(account)
@@ -165,6 +174,51 @@ public record OperatorManifests(
     /** Returns whether the cluster calls the operator, for admission or for conversion. */
     public boolean hasWebhooks() {
         return !webhooks.isEmpty() || crds.stream().anyMatch(OperatorManifests::converts);
+    }
+
+    /**
+     * Returns whether the samples cannot be created before the operator serves its webhooks.
+     * Objects of the storage version need no conversion.
+     */
+    public boolean needsWebhooks() {
+        return !webhooks.isEmpty()
+                || allSamples().stream()
+                        .anyMatch(sample ->
+                                definition(crds, sample)
+                                                .filter(OperatorManifests::converts)
+                                                .isPresent()
+                                        && !versionOf(sample).path("storage").asBoolean(false));
+    }
+
+    /** Returns a copy with further CRDs and objects of the setup, none of which it has. */
+    public OperatorManifests adding(List<Manifest> objects) {
+        var byKind =
+                objects.stream()
+                        .collect(Collectors.partitioningBy(each -> each.kind().equals(CRD)));
+        return new OperatorManifests(
+                namespace,
+                Stream.concat(crds.stream(), byKind.getOrDefault(true, List.of()).stream())
+                        .toList(),
+                Stream.concat(setup.stream(), byKind.getOrDefault(false, List.of()).stream())
+                        .toList(),
+                samples,
+                sequence,
+                roles,
+                webhooks,
+                deployment);
+    }
+
+    /** Returns a copy without some samples. There must be no {@link #sequence}. */
+    public OperatorManifests without(Set<Manifest> unusable) {
+        return new OperatorManifests(
+                namespace,
+                crds,
+                setup,
+                samples.stream().filter(each -> !unusable.contains(each)).toList(),
+                sequence,
+                roles,
+                webhooks,
+                deployment);
     }
 
     private static boolean converts(Manifest crd) {
@@ -241,7 +295,7 @@ public record OperatorManifests(
                                                         apiVersion)));
     }
 
-    private static Optional<Manifest> definition(List<Manifest> crds, Manifest resource) {
+    static Optional<Manifest> definition(List<Manifest> crds, Manifest resource) {
         return crds.stream()
                 .filter(crd ->
                         Json.text(crd.object(), "spec", "group").equals(resource.group())
@@ -252,12 +306,17 @@ public record OperatorManifests(
 
     /** Returns the OpenAPI schema of a sample; an empty one if it is not a custom resource. */
     public JsonNode schemaOf(Manifest sample) {
+        return Json.at(versionOf(sample), "schema", "openAPIV3Schema") instanceof ObjectNode schema
+                ? schema
+                : Json.object();
+    }
+
+    private JsonNode versionOf(Manifest sample) {
         return definition(crds, sample).stream()
                 .flatMap(crd -> Json.objectsAt(crd.object(), "spec", "versions").stream())
                 .filter(version ->
                         Json.text(sample.object(), "apiVersion")
                                 .endsWith("/" + Json.text(version, "name")))
-                .map(version -> Json.at(version, "schema", "openAPIV3Schema"))
                 .findFirst()
                 .orElseGet(Json::object);
     }

@@ -148,7 +148,7 @@ final class OperatorProcess implements OperatorInstance {
     private boolean lacksWebhookServer() {
         var network = testbed.lane.network();
         int port = shared.program.webhookPort();
-        return shared.manifests.hasWebhooks()
+        return shared.manifests.needsWebhooks()
                 && !(network == null
                         ? isListening(port)
                         : network.holder().portsInNamespace().contains(port));

@@ -2,10 +2,12 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.RunResult;
+import dev.kaptan.exploration.manifest.Manifest;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * How the operator handles the samples or the test without a fault. All checks compare with it.
@@ -13,8 +15,21 @@ import java.util.List;
  * @param wrote whether there is a write at which a fault could be injected
  * @param status a line for each sample
  * @param problems the signs that the operator is stuck; if there are any, no check passes
+ * @param unusableSamples the reason for each sample that is rejected or stuck, if others are not
  */
-public record FirstRun(RunResult run, boolean wrote, List<String> status, List<String> problems) {
+public record FirstRun(
+        RunResult run,
+        boolean wrote,
+        List<String> status,
+        List<String> problems,
+        Map<Manifest, String> unusableSamples) {
+
+    /**
+     * Returns the kinds for want of which the operator does not work, as far as its output says.
+     */
+    public List<MissingKind> missingKinds() {
+        return MissingKind.in(run.trace().diagnostics(), whyUnexplorable() != null);
+    }
 
     /** Returns why no check can say anything about the operator, or null. */
     public @Nullable String whyUnexplorable() {

@@ -31,7 +31,10 @@ public record PropertyRules(Subject subject) {
                 scenarios.firstRun,
                 wrote,
                 SampleStatus.describe(subject, scenarios.firstRun.state()),
-                problems(scenarios));
+                problems(scenarios),
+                subject.hasTest || !subject.chosenEdits.isEmpty()
+                        ? Map.of()
+                        : SampleStatus.unusable(subject, scenarios.firstRun));
     }
 
     /** A test that passes vouches for the operator. */

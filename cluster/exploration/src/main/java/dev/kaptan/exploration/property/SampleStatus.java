@@ -3,13 +3,15 @@ package dev.kaptan.exploration.property;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.exploration.judge.RunResult;
+import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.ObjectState;
+import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
 
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,12 @@ final class SampleStatus {
             Pattern.compile(
                     "(?i)\"(fail(ed|ure)|error|pending|initializing|creating|provisioning|starting|not.?ready|unhealthy|degraded)\"");
 
+    /**
+     * Says so even of the first creation, as when the operator mistakes its own update for an edit.
+     */
+    private static final Pattern IGNORES_EDITS =
+            Pattern.compile("(?i)changes\\b.* (ignored|no effect)|delete and re-?create");
+
     /** An address of a simulated Pod or Service, or a name of the cluster's DNS. */
     private static final String ADDRESS =
             "\\b10\\.(96|24[4-7])\\.\\d+\\.\\d+|\\.svc\\b|\\.pod\\.cluster\\.local";
@@ -48,12 +56,6 @@ final class SampleStatus {
             Pattern.compile(
                     "(?i)(not|n't) (supported|allowed|permitted|possible)|unsupported|can"
                         + " ?not|can't|must not|immutable|forbidden|refus|reject|prohibit|invalid");
-
-    /** The error of client-go's REST mapper. */
-    private static final Pattern MISSING_KIND = Pattern.compile("no matches for kind \\W+(\\w+)");
-
-    /** An operator may look for an optional kind once or twice. */
-    private static final int MIN_RETRIES = 5;
 
     private static final int MAX_LINE_LENGTH = 200;
 
@@ -95,29 +97,51 @@ final class SampleStatus {
 
     /** Returns the signs that the operator is stuck in a run without a fault. */
     static List<String> problems(Subject subject, RunResult run) {
-        return Stream.of(
-                        (subject.hasRealPods ? unreadyPods(run.state()) : unreachable(subject, run))
-                                .limit(1)
-                                .map(SampleStatus::shortened),
-                        missingKinds(run),
-                        samples(subject, run.state()).flatMap(SampleStatus::unfinished))
-                .flatMap(Function.identity())
-                .toList();
+        var signs =
+                Stream.of(
+                                (subject.hasRealPods
+                                                ? unreadyPods(run.state())
+                                                : unreachable(subject, run)
+                                                        .map(SampleStatus::shortened))
+                                        .limit(1),
+                                missingKinds(run),
+                                samples(subject, run.state())
+                                        .flatMap(each -> unfinished(each).limit(1)))
+                        .flatMap(Function.identity())
+                        .toList();
+        // A simulated Pod that is not ready is no sign by itself, but may be the cause.
+        return signs.isEmpty() || subject.hasRealPods
+                ? signs
+                : Stream.concat(signs.stream(), unreadyPods(run.state()).limit(1)).toList();
     }
 
     private static Stream<String> missingKinds(RunResult run) {
-        return MISSING_KIND
-                .matcher(run.trace().diagnostics())
-                .results()
-                .collect(
-                        Collectors.groupingBy(
-                                each -> each.group(1), TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .filter(each -> each.getValue() >= MIN_RETRIES)
+        return MissingKind.in(run.trace().diagnostics(), false).stream()
                 .map(each ->
-                        "The operator keeps failing for want of the kind %s; add its CRD"
-                                .formatted(each.getKey()));
+                        "The operator keeps failing for want of the kind %s in %s/%s"
+                                .formatted(each.kind(), each.group(), each.version()));
+    }
+
+    /**
+     * Returns the reason for each sample that the API server rejects, or that is stuck while the
+     * status of another shows that the operator works.
+     */
+    static Map<Manifest, String> unusable(Subject subject, RunResult run) {
+        var all = subject.manifests.samples();
+        var failure = run.failure();
+        if (failure != null) {
+            return failure.rejected().size() < all.size() ? failure.rejected() : Map.of();
+        }
+        var stuck = new LinkedHashMap<Manifest, String>();
+        boolean works = false;
+        for (var sample : samples(subject, run.state()).toList()) {
+            var reason = unfinished(sample).findFirst();
+            works |= reason.isEmpty() && !sample.object().path("status").isEmpty();
+            all.stream()
+                    .filter(each -> ObjectFields.describe(each.object()).equals(sample.name()))
+                    .forEach(each -> reason.ifPresent(text -> stuck.put(each, text)));
+        }
+        return works ? stuck : Map.of();
     }
 
     /**
@@ -157,15 +181,19 @@ final class SampleStatus {
                                                 each.fields()
                                                         .get("status.conditions[Ready].status")))
                 .map(each ->
-                        "%s is not ready: %s"
-                                .formatted(
-                                        each.name(),
-                                        String.join(
-                                                ", ",
-                                                new LinkedHashSet<>(
-                                                        each.object()
-                                                                .path("status")
-                                                                .findValuesAsString("reason")))));
+                        withoutMiddle(
+                                "%s is not ready: %s"
+                                        .formatted(
+                                                each.name(),
+                                                Stream.of("reason", "message")
+                                                        .flatMap(field ->
+                                                                each
+                                                                        .object()
+                                                                        .path("status")
+                                                                        .findValuesAsString(field)
+                                                                        .stream())
+                                                        .distinct()
+                                                        .collect(Collectors.joining(", ")))));
     }
 
     private static Stream<String> failedConnections(Subject subject, RunResult run) {
@@ -211,7 +239,7 @@ final class SampleStatus {
                                                     each.getKey()
                                                             .replaceFirst(
                                                                     "]\\.status$", "].message"));
-                            return shortened(
+                            return withoutMiddle(
                                     "%s: %s stays %s%s"
                                             .formatted(
                                                     sample.name(),
@@ -252,7 +280,9 @@ final class SampleStatus {
         }
         var usual = statusValues(subject, expected).toList();
         return statusValues(subject, run.state())
-                .filter(each -> !usual.contains(each) && REFUSAL.matcher(each).find())
+                .filter(each ->
+                        (!usual.contains(each) && REFUSAL.matcher(each).find())
+                                || IGNORES_EDITS.matcher(each).find())
                 .max(Comparator.comparingInt(String::length))
                 .map(SampleStatus::shortened);
     }
@@ -266,5 +296,12 @@ final class SampleStatus {
 
     private static String shortened(String line) {
         return line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + "...";
+    }
+
+    /** A chain of wrapped errors ends with its cause. */
+    private static String withoutMiddle(String line) {
+        return line.length() <= 2 * MAX_LINE_LENGTH
+                ? line
+                : shortened(line) + line.substring(line.length() - MAX_LINE_LENGTH);
     }
 }

@@ -20,19 +20,26 @@ import java.util.stream.Stream;
  * The results of an exploration.
  *
  * @param problems the signs that the operator did not get through its work
- * @param conclusive whether the lack of findings means anything
+ * @param leftOut the reason for each sample that was not explored
+ * @param hasChecked whether any check has had a result
  * @param notes what the user should know besides the findings, by heading
  * @param replayCommand returns the command that repeats the check with the given ID
  */
 public record ExplorationReport(
         List<CheckResult> results,
         List<String> problems,
-        boolean conclusive,
+        List<String> leftOut,
+        boolean hasChecked,
         Map<String, List<String>> notes,
         int runs,
         Duration time,
         Baseline baseline,
         UnaryOperator<String> replayCommand) {
+
+    /** Returns whether the lack of findings means that the operator handles all samples well. */
+    public boolean conclusive() {
+        return hasChecked && problems.isEmpty() && leftOut.isEmpty();
+    }
 
     /** Returns the findings that the baseline does not accept. */
     public List<Finding> findings() {
@@ -52,6 +59,9 @@ public record ExplorationReport(
                         .distinct()
                         .toList());
         all.put("No check passes, because the operator did not get through its work", problems);
+        all.put(
+                "Samples that were left out; fix them, or name only the others with --apply",
+                leftOut);
         all.values().removeIf(List::isEmpty);
         return all;
     }
@@ -88,12 +98,19 @@ public record ExplorationReport(
         return "%s%s in %d checks and %d runs (%s)"
                 .formatted(
                         count == 0
-                                ? (conclusive ? "No findings" : "No result")
+                                ? withoutFindings()
                                 : count == 1 ? "1 finding" : count + " findings",
                         accepted == 0 ? "" : " besides " + accepted + " that the baseline accepts",
                         results.size(),
                         runs,
                         GoDuration.format(time));
+    }
+
+    private String withoutFindings() {
+        if (conclusive()) {
+            return "No findings";
+        }
+        return hasChecked && problems.isEmpty() ? "No findings for the other samples" : "No result";
     }
 
     /** Returns a failure's details, with the operator's last output if that explains it. */

@@ -6,6 +6,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.Step;
+import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.observation.state.FinalState;
@@ -15,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Set;
 
 /** Takes the user's steps in one run. */
@@ -82,6 +84,7 @@ final class StepPerformer {
     }
 
     private void apply(Step.Apply step) {
+        var errors = new LinkedHashMap<Manifest, ApiException>();
         for (var next : step.to()) {
             var old = next.among(step.from());
             try {
@@ -91,11 +94,11 @@ final class StepPerformer {
                     user.patch(next.object(), old.patchTo(next));
                 }
             } catch (ApiException rejection) {
-                throw new RunFailure(
-                        RunFailure.Reason.REJECTED,
-                        next.source() + ": " + rejection.getMessage(),
-                        rejection);
+                errors.put(next, rejection);
             }
+        }
+        if (!errors.isEmpty()) {
+            throw RunFailure.rejecting(errors);
         }
         step.from().reversed().stream()
                 .filter(old -> old.among(step.to()) == null)

@@ -1,0 +1,127 @@
+package dev.kaptan.exploration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.exploration.SeededRuns.Run;
+import dev.kaptan.exploration.judge.RunFailure;
+import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.exploration.property.FirstRun;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Asks what the first run of a modeled operator shows about its surroundings. */
+class SurroundingsTest {
+    private static final Surroundings GIVEN = new Surroundings(SeededRuns.MANIFESTS, 1);
+    private static final String NO_ROUTES =
+            "no matches for kind \"Route\" in version \"route.example.com/v1\"\n";
+
+    private static FirstRun firstRun(Consumer<Run> operator) {
+        return new SeededRuns(operator).checker().firstRun();
+    }
+
+    private static FirstRun withPendingPod(String spec, String message) {
+        return firstRun(run ->
+                run.put(
+                        "Pod",
+                        "a",
+                        "{spec: %s, status: {conditions: [{type: PodScheduled, reason: Unschedulable, message: \"%s\"}]}}"
+                                .formatted(spec, message)));
+    }
+
+    @Test
+    void anOperatorThatWorksKeepsThem() {
+        var first =
+                firstRun(run -> {
+                    run.put("Pod", "a", "{spec: {nodeSelector: {disk: ssd}}}");
+                    run.put(
+                            "PersistentVolumeClaim",
+                            "a",
+                            "{spec: {storageClassName: fast}, status: {phase: Bound}}");
+                    run.output = NO_ROUTES;
+                });
+
+        assertThat(GIVEN.adaptedTo(first, true)).isEqualTo(GIVEN);
+    }
+
+    @Test
+    void simulatedNodesGetWhatAPendingPodAsksForOnce() {
+        var first =
+                withPendingPod(
+                        "{nodeSelector: {disk: ssd, kubernetes.io/os: linux}, containers:"
+                            + " [{resources: {limits: {cpu: 1, example.com/gpu: 1}}}]}",
+                        "Insufficient example.com/gpu");
+        var next = GIVEN.adaptedTo(first, true);
+
+        assertThat(next.assumptions())
+                .containsExactly(
+                        "Nodes have the label disk=ssd.", "Nodes have enough example.com/gpu.");
+        assertThat(next.adaptedTo(first, true)).isEqualTo(next);
+        assertThat(GIVEN.adaptedTo(first, false)).isEqualTo(GIVEN);
+    }
+
+    @Test
+    void aDaemonSetWithoutPodsGetsItsLabel() {
+        var first =
+                firstRun(run ->
+                        run.put(
+                                "DaemonSet",
+                                "a",
+                                "{spec: {template: {spec: {nodeSelector: {role: edge}}}}}"));
+
+        assertThat(GIVEN.adaptedTo(first, true).assumptions())
+                .containsExactly("Nodes have the label role=edge.");
+    }
+
+    @Test
+    void podsThatAvoidEachOtherGetMoreNodesUpToALimit() {
+        var first = withPendingPod("{}", "1 node(s) didn't match pod anti-affinity rules");
+        var steps = Stream.iterate(GIVEN, each -> each.adaptedTo(first, true)).limit(5).toList();
+
+        assertThat(steps).map(Surroundings::nodes).containsExactly(1, 3, 6, 9, 9);
+        assertThat(steps.getLast().assumptions()).containsExactly("There are 9 nodes.");
+    }
+
+    @Test
+    void aPendingClaimGetsItsStorageClass() {
+        var first =
+                firstRun(run ->
+                        run.put(
+                                "PersistentVolumeClaim",
+                                "a",
+                                "{spec: {storageClassName: fast}, status: {phase: Pending}}"));
+        var next = GIVEN.adaptedTo(first, true);
+
+        assertThat(next.manifests().setup()).map(Manifest::name).containsExactly("fast");
+        assertThat(next.adaptedTo(first, true)).isEqualTo(next);
+    }
+
+    @Test
+    void anOperatorThatExitsGetsTheKindsOfOtherProjectsButNoRemovedVersion() {
+        var first =
+                firstRun(run -> {
+                    run.output =
+                            NO_ROUTES
+                                    + "no matches for kind \"Ingress\" in version"
+                                    + " \"networking.k8s.io/v1beta1\"";
+                    throw new RunFailure(
+                            RunFailure.Reason.EXITS, "The operator exited with code 1.");
+                });
+        var next = GIVEN.adaptedTo(first, true);
+
+        assertThat(next.manifests().crds())
+                .map(Manifest::name)
+                .containsExactly("caches.example.com", "routes.route.example.com");
+        assertThat(next.adaptedTo(first, true)).isEqualTo(next);
+    }
+
+    @Test
+    void theOnlySampleIsKeptIfItIsStuck() {
+        var first = firstRun(run -> run.status("{phase: Failed}"));
+
+        assertThat(first.problems()).hasSize(1);
+        assertThat(GIVEN.adaptedTo(first, true)).isEqualTo(GIVEN);
+    }
+}
