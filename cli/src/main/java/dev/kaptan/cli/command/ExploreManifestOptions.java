@@ -127,17 +127,30 @@ final class ExploreManifestOptions {
                     Objects.requireNonNullElse(webhookPort, DEFAULT_WEBHOOK_PORT),
                     List.of());
         }
-        var release =
-                new OperatorRelease(
-                        ManifestFiles.isKustomization(install)
-                                ? render(install)
-                                : read("--install", List.of(install)),
-                        given.crds());
+        var release = new OperatorRelease(readRelease(install), given);
         return new Inputs(
-                OperatorManifests.of(release.addTo(given)),
+                OperatorManifests.of(release.sources()),
                 Objects.requireNonNullElse(
                         webhookPort, release.webhookPort().orElse(DEFAULT_WEBHOOK_PORT)),
                 release.leftOut());
+    }
+
+    /**
+     * Some Kubebuilder projects leave their CRDs to {@code make install}, which has its own folder.
+     */
+    private List<Manifest> readRelease(Path path) throws IOException, InterruptedException {
+        if (!ManifestFiles.isKustomization(path)) {
+            return read("--install", List.of(path));
+        }
+        var objects = new ArrayList<>(render(path));
+        var beside = path.resolveSibling("crd");
+        if (crds.isEmpty()
+                && objects.stream()
+                        .noneMatch(each -> each.kind().equals("CustomResourceDefinition"))
+                && ManifestFiles.isKustomization(beside)) {
+            objects.addAll(render(beside));
+        }
+        return objects;
     }
 
     private static List<Manifest> read(String option, List<Path> paths) throws IOException {

@@ -52,10 +52,10 @@ final class ExploreProgress implements Progress {
         if (!run.problems().isEmpty()) {
             print(out, "The operator did not get through its work, so no check will pass:");
             run.problems().forEach(line -> print(out, "  " + line));
-            var output = run.run().trace().diagnostics();
-            if (!output.isEmpty()) {
-                print(out, "Its last output:");
-                OutputTail.lastLines(output).lines().forEach(line -> print(out, line));
+            var logged = OutputTail.lastErrors(run.run().trace().diagnostics());
+            if (!logged.isEmpty()) {
+                print(out, "Its last errors:");
+                logged.lines().forEach(line -> print(out, line));
             }
         }
         print(out, jobs == 1 ? "Checking" : "Checking, with %d runs at once".formatted(jobs));

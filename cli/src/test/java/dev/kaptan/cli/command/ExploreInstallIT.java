@@ -29,12 +29,12 @@ class ExploreInstallIT {
 
     @Test
     void theClusterIsAdaptedAndASampleThatIsLeftOutFailsTheCommand() throws IOException {
-        write("default/crd.yaml", Files.readString(GREETING.resolve("config/crd/greetings.yaml")));
+        write("crd/kustomization.yaml", "resources: [crd.yaml]");
+        write("crd/crd.yaml", Files.readString(GREETING.resolve("config/crd/greetings.yaml")));
         write("default/role.yaml", Files.readString(GREETING.resolve("config/rbac/role.yaml")));
         write(
                 "default/kustomization.yaml",
-                "{namespace: greeter, namePrefix: my-, resources: [crd.yaml, role.yaml,"
-                    + " manager.yaml]}");
+                "{namespace: greeter, namePrefix: my-, resources: [role.yaml," + " manager.yaml]}");
         write(
                 "default/manager.yaml",
                 """

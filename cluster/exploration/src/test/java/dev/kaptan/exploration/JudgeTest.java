@@ -251,6 +251,7 @@ class JudgeTest {
                     """
                     {conditions: [{type: Ready, status: 'False'}]}            | started                                        | conditions[Ready].status stays "False"
                     {conditions: [{type: Degraded, status: 'True'}]}          | started                                        | conditions[Degraded].status stays "True"
+                    {lastError: no such node}                                 | started                                        | status.lastError stays
                     {phase: Initializing}                                     | started                                        | status.phase stays "Initializing"
                     {phase: Done}                                             | dial tcp 10.244.0.3:9999: i/o timeout          | cannot reach its simulated Pods
                     {phase: Done}                                             | dial tcp: lookup a.default on ::1: no such host | cannot reach its simulated Pods
@@ -279,11 +280,7 @@ class JudgeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "scaling down is not supported, Noted",
-        "changes are ignored, Noted",
-        "in progress, Failed"
-    })
+    @CsvSource({"not supported, Noted", "changes are ignored, Noted", "in progress, Failed"})
     void aRefusalThatTheStatusExplainsIsANote(String message, String outcome) {
         explore(
                 "level-triggered",

@@ -52,6 +52,9 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
     static final String FAULT = "survives-faults:create:restart-after:a";
     static final String OTHER_FAULT = "survives-faults:create:restart-after:b";
 
+    /** The name of objects that are not deleted with the sample. */
+    static final String UNOWNED = "a-unowned";
+
     private static final RunSettings SETTINGS =
             new RunSettings(
                     Duration.ofMillis(200),
@@ -172,7 +175,9 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
 
         private void take(Step action) {
             if (action instanceof Step.Apply apply && apply.to().isEmpty()) {
-                List.copyOf(objects.keySet()).forEach(key -> write("user", key, null));
+                List.copyOf(objects.keySet()).stream()
+                        .filter(key -> !key.endsWith("/" + UNOWNED))
+                        .forEach(key -> write("user", key, null));
             } else if (action instanceof Step.Apply apply) {
                 var old = objects.getOrDefault("Cache/a", Json.object());
                 write("user", "Cache/a", old.deepCopy().setAll(apply.to().getFirst().object()));

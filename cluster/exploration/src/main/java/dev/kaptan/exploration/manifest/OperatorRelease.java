@@ -23,15 +23,17 @@ public final class OperatorRelease {
     private final List<Manifest> objects;
     private final OperatorDeployment operator;
     private final List<Manifest> crds;
+    private final OperatorManifests.Sources given;
 
     /**
-     * @param otherCrds those of other projects, which some of the objects may need
+     * @param given the objects of the other options
      * @throws IllegalArgumentException if there is no Deployment
      */
-    public OperatorRelease(List<Manifest> objects, List<Manifest> otherCrds) {
+    public OperatorRelease(List<Manifest> objects, OperatorManifests.Sources given) {
+        this.given = given;
         this.objects = List.copyOf(objects);
         operator = OperatorDeployment.among(objects, "--install");
-        crds = joined(otherCrds, ofKind(OperatorManifests.CRD));
+        crds = joined(given.crds(), ofKind(OperatorManifests.CRD));
     }
 
     private Stream<Manifest> ofKind(String pattern) {
@@ -42,8 +44,8 @@ public final class OperatorRelease {
         return Stream.concat(first.stream(), more).toList();
     }
 
-    /** Adds the objects to those of the other options, which take precedence. */
-    public OperatorManifests.Sources addTo(OperatorManifests.Sources given) {
+    /** Returns the objects of all options. Those of the others take precedence. */
+    public OperatorManifests.Sources sources() {
         var own = operator.manifest();
         return new OperatorManifests.Sources(
                 crds,
@@ -51,10 +53,8 @@ public final class OperatorRelease {
                         given.setup(),
                         objects.stream()
                                 .filter(each ->
-                                        isSetup(each)
-                                                && canBeCreated(each)
-                                                && !isAmong(given.samples(), each))),
-                given.samples(),
+                                        isSetup(each) && canBeCreated(each) && !isSample(each))),
+                given.samples().stream().filter(each -> !isForeignSample(each)).toList(),
                 given.then(),
                 joined(
                         given.rbac(),
@@ -74,10 +74,17 @@ public final class OperatorRelease {
     }
 
     /** A release may include the samples, in its own namespace. */
-    private static boolean isAmong(List<Manifest> samples, Manifest object) {
-        return samples.stream()
+    private boolean isSample(Manifest object) {
+        return given.samples().stream()
                 .anyMatch(each ->
                         each.kind().equals(object.kind()) && each.name().equals(object.name()));
+    }
+
+    /** A folder of samples may also show the resources of other projects. */
+    private boolean isForeignSample(Manifest sample) {
+        return !canBeCreated(sample)
+                && given.samples().stream()
+                        .anyMatch(each -> OperatorManifests.definition(crds, each).isPresent());
     }
 
     private boolean isBesideOperator(Manifest object) {
@@ -151,8 +158,11 @@ public final class OperatorRelease {
     /** Returns the kinds that the cluster lacks, and the webhooks that other Pods would serve. */
     public List<String> leftOut() {
         return Stream.concat(
-                        objects.stream()
-                                .filter(each -> isSetup(each) && !canBeCreated(each))
+                        Stream.concat(
+                                        objects.stream()
+                                                .filter(each ->
+                                                        isSetup(each) && !canBeCreated(each)),
+                                        given.samples().stream().filter(this::isForeignSample))
                                 .map(Manifest::kind),
                         webhooks()
                                 .filter(each -> !isServedByOperator(each))

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The end of what processes have printed. Thread-safe. */
@@ -14,6 +15,7 @@ public final class OutputTail {
     private static final int MAX_BYTES = 16 * 1024;
 
     private static final int SHOWN_LINES = 10;
+    private static final int SHOWN_ERRORS = 3;
     private static final int SHOWN_LINE_LENGTH = 300;
 
     private byte[] tail = {};
@@ -31,6 +33,20 @@ public final class OutputTail {
                                         ? line
                                         : line.substring(0, SHOWN_LINE_LENGTH) + "..."))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * Like {@link #lastLines}, for the last few lines that mention an error; empty if none does.
+     */
+    public static String lastErrors(String text) {
+        var errors =
+                text.lines()
+                        .filter(line -> line.toLowerCase(Locale.ROOT).contains("error"))
+                        .toList();
+        return lastLines(
+                String.join(
+                        "\n",
+                        errors.subList(Math.max(0, errors.size() - SHOWN_ERRORS), errors.size())));
     }
 
     /** Reads a stream to its end. */

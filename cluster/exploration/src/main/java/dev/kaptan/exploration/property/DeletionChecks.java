@@ -15,15 +15,24 @@ final class DeletionChecks {
 
     static List<Check> checks() {
         return List.of(
-                new Check(
-                        Property.CLEANS_UP,
-                        "resource",
-                        scenarios ->
-                                scenarios.outcome(
-                                        "Objects remain after the samples are deleted",
-                                        scenarios.delete(),
-                                        scenarios::leftovers)),
+                new Check(Property.CLEANS_UP, "resource", DeletionChecks::samples),
                 new Check(Property.CLEANS_UP, "namespace", DeletionChecks::namespaces));
+    }
+
+    /** The data on a volume that outlives its sample may be useless without the old password. */
+    private static Outcome samples(Scenarios scenarios) {
+        var problem = scenarios.judge.check(scenarios.delete(), scenarios::leftovers);
+        if (problem != null
+                && problem.run().failure() == null
+                && problem.differences().stream()
+                        .allMatch(each -> each.object().startsWith("Secret "))
+                && problem.run().state().objects().stream()
+                        .anyMatch(each -> each.kind().equals("PersistentVolumeClaim"))) {
+            return new Outcome.Noted(
+                    "%s outlives the samples, as a PersistentVolumeClaim does"
+                            .formatted(problem.differences().getFirst().object()));
+        }
+        return scenarios.outcome("Objects remain after the samples are deleted", problem);
     }
 
     private static Outcome namespaces(Scenarios scenarios) {

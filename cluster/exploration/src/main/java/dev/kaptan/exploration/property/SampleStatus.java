@@ -32,6 +32,7 @@ final class SampleStatus {
             Pattern.compile("(?i)(?!no).*(degraded|failed|failure|error|stalled)");
     private static final Pattern PHASE =
             Pattern.compile("status\\.\\w*([pP]hase|[sS]tate|[sS]tatus)");
+    private static final Pattern ERROR = Pattern.compile("(?i)status\\.(last)?error(message)?");
     private static final Pattern UNFINISHED =
             Pattern.compile(
                     "(?i)\"(fail(ed|ure)|error|pending|initializing|creating|provisioning|starting|not.?ready|unhealthy|degraded)\"");
@@ -257,7 +258,8 @@ final class SampleStatus {
     private static boolean isUnfinished(String path, String value) {
         var condition = CONDITION.matcher(path);
         if (!condition.matches()) {
-            return PHASE.matcher(path).matches() && UNFINISHED.matcher(value).matches();
+            return (PHASE.matcher(path).matches() && UNFINISHED.matcher(value).matches())
+                    || (ERROR.matcher(path).matches() && value.matches("(?s)\".+\""));
         }
         return (value.equals("\"True\"") ? BAD_IF_TRUE : GOOD_IF_TRUE)
                 .matcher(condition.group(1))

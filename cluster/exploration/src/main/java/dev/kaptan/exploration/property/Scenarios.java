@@ -113,11 +113,14 @@ final class Scenarios {
                                 && !started.contains(each.name()));
     }
 
-    /** A volume may outlive its owner. A Namespace is in a state only while it is being deleted. */
+    /**
+     * A volume may outlive its owner, and a default object may come back. A Namespace is in a state
+     * only while it is being deleted.
+     */
     List<Difference> leftovers(FinalState state) {
         var left =
                 state.filter(each ->
-                        subject.isSample(each.name())
+                        (subject.isSample(each.name()) && !started.contains(each.name()))
                                 || (isChild(each)
                                         && !isShared(each)
                                         && !each.kind().equals("PersistentVolumeClaim"))
@@ -261,11 +264,6 @@ final class Scenarios {
                         .stream()
                         .toList()
                 : subject.chosenEdits;
-    }
-
-    /** Returns the outcome of a scenario without a fault. */
-    Outcome outcome(String title, Scenario scenario, Goal goal) {
-        return outcome(title, judge.check(scenario, goal));
     }
 
     /**

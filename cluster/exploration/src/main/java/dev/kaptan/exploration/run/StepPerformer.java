@@ -89,7 +89,7 @@ final class StepPerformer {
             var old = next.among(step.from());
             try {
                 if (old == null) {
-                    user.create(next.object());
+                    createOrPatch(next);
                 } else if (!old.object().equals(next.object())) {
                     user.patch(next.object(), old.patchTo(next));
                 }
@@ -103,6 +103,18 @@ final class StepPerformer {
         step.from().reversed().stream()
                 .filter(old -> old.among(step.to()) == null)
                 .forEach(old -> user.delete(old.object()));
+    }
+
+    /** An operator may create a default object under the name of its sample. */
+    private void createOrPatch(Manifest sample) {
+        try {
+            user.create(sample.object());
+        } catch (ApiException rejection) {
+            if (!rejection.reason().equals("AlreadyExists")) {
+                throw rejection;
+            }
+            user.patch(sample.object(), sample.object());
+        }
     }
 
     private void tryEdit(String id, Step.Apply edit) {

@@ -1,6 +1,7 @@
 package dev.kaptan.exploration.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,24 +65,22 @@ class OperatorReleaseTest {
               - {name: cache.example.com, clientConfig: {service: {name: own}}}
             """;
 
-    private static OperatorRelease release(String text) {
-        return new OperatorRelease(ManifestFiles.parse("install.yaml", text), List.of());
+    private static OperatorRelease release(String text, String... samples) {
+        return new OperatorRelease(
+                ManifestFiles.parse("install.yaml", text),
+                new OperatorManifests.Sources(
+                        List.of(),
+                        List.of(),
+                        ManifestFiles.parse("samples.yaml", String.join("\n---\n", samples)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        null));
     }
 
     private static OperatorManifests manifests(String release, String... samples) {
-        return OperatorManifests.of(
-                release(release)
-                        .addTo(
-                                new OperatorManifests.Sources(
-                                        List.of(),
-                                        List.of(),
-                                        ManifestFiles.parse(
-                                                "samples.yaml", String.join("\n---\n", samples)),
-                                        List.of(),
-                                        List.of(),
-                                        List.of(),
-                                        List.of(),
-                                        null)));
+        return OperatorManifests.of(release(release, samples).sources());
     }
 
     private static String sample(String version, String metadata) {
@@ -114,6 +113,16 @@ class OperatorReleaseTest {
     void whatNoClusterGetsIsListed() {
         assertThat(release(RELEASE + WEBHOOKS).leftOut())
                 .containsExactly("Certificate", "APIService", "the webhook console.example.com");
+    }
+
+    @Test
+    void aSampleOfAnotherProjectIsLeftOutUnlessItIsTheOnlyOne() {
+        var foreign = "{apiVersion: other.example/v1, kind: Route, metadata: {name: r}}";
+
+        assertThat(release(RELEASE, sample("v2", "name: a"), foreign).leftOut()).contains("Route");
+        assertThat(manifests(RELEASE, sample("v2", "name: a"), foreign).samples()).hasSize(1);
+        assertThatThrownBy(() -> manifests(RELEASE, foreign))
+                .hasMessageContaining("no matches for kind");
     }
 
     @Test
