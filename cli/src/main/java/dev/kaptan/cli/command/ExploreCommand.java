@@ -63,7 +63,7 @@ final class ExploreCommand implements Callable<Integer> {
 
     private static final int FINDINGS = 2;
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_DEFAULT_JOBS = 8;
+    private static final int MAX_DEFAULT_JOBS = 16;
     private static final Path POD_TOKEN =
             Path.of("/var/run/secrets/kubernetes.io/serviceaccount/token");
     private static final String REPLAY = "--replay";
@@ -142,7 +142,9 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Most runs at once (default: twice the CPUs, up to 8; 1 with --test)")
+            description =
+                    "Most runs at once; more than twice the CPUs start only while those are idle"
+                        + " (default: five times the CPUs, up to 16; 1 with --test)")
     private @Nullable Integer jobs;
 
     @Option(
@@ -319,7 +321,7 @@ final class ExploreCommand implements Callable<Integer> {
                 test != null || node != null
                         ? 1
                         : Math.min(
-                                2 * Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_JOBS);
+                                5 * Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_JOBS);
         return new OperatorExploration(
                 new OperatorProgram(
                         command,

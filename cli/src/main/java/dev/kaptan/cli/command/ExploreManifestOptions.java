@@ -139,10 +139,11 @@ final class ExploreManifestOptions {
      * Some Kubebuilder projects leave their CRDs to {@code make install}, which has its own folder.
      */
     private List<Manifest> readRelease(Path path) throws IOException, InterruptedException {
-        if (!ManifestFiles.isKustomization(path)) {
-            return read("--install", List.of(path));
-        }
-        var objects = new ArrayList<>(render(path));
+        var objects =
+                new ArrayList<>(
+                        ManifestFiles.isKustomization(path)
+                                ? render(path)
+                                : read("--install", List.of(path)));
         var beside = path.resolveSibling("crd");
         if (crds.isEmpty()
                 && objects.stream()

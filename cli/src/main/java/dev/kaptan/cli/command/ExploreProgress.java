@@ -58,7 +58,7 @@ final class ExploreProgress implements Progress {
                 logged.lines().forEach(line -> print(out, line));
             }
         }
-        print(out, jobs == 1 ? "Checking" : "Checking, with %d runs at once".formatted(jobs));
+        print(out, jobs == 1 ? "Checking" : "Checking, with up to %d runs at once".formatted(jobs));
         reportedAt = clock.instant();
     }
 

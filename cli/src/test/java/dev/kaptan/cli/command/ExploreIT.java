@@ -224,7 +224,7 @@ class ExploreIT {
                                 .all())
                 .containsSubsequence(
                         "Greeting greeter-system/ada: text=done",
-                        "with 2 runs at once",
+                        "with up to 2 runs at once",
                         "1. Cleans up: ",
                         "Secret greeter-system/ada: expected 0, found 1",
                         "1 finding in");

@@ -159,6 +159,12 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
                             .set("status", Yaml.parse(yaml.getBytes(UTF_8))));
         }
 
+        void setDefault(String field) {
+            var sample = objects.get("Cache/a").deepCopy();
+            Json.ensureObject(sample, "spec").put(field, "default");
+            write(Caller.OPERATOR, "Cache/a", sample);
+        }
+
         private void write(String client, String key, ObjectNode after) {
             var before = after == null ? objects.remove(key) : objects.put(key, after);
             if (!Objects.equals(before, after)) {

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -47,6 +48,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
                     Thread.ofPlatform().daemon().name("kaptan-testbeds").factory());
     private final Cleanups cleanups = new Cleanups();
     private final Deque<Lane> idle = new ConcurrentLinkedDeque<>();
+    private final RunLimiter limiter = RunLimiter.ofThisHost();
     private final List<String> limitations = new ArrayList<>();
 
     /** While runs are sequential, the next cluster is prepared during each. */
@@ -251,8 +253,15 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
      */
     @Override
     public Testbed get() {
+        try {
+            limiter.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the exploration was stopped");
+        }
         var lane = idle.remove();
         var end = new Cleanups();
+        end.add(limiter::release);
         end.add(() -> idle.add(lane));
         try {
             var cluster = nextCluster(lane);

@@ -2,6 +2,7 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.judge.Goal;
+import dev.kaptan.exploration.judge.Problem;
 import dev.kaptan.exploration.judge.RunResult;
 import dev.kaptan.exploration.judge.Scenario;
 import dev.kaptan.observation.state.Difference;
@@ -9,6 +10,7 @@ import dev.kaptan.observation.state.Difference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** The checks of edits without any fault. */
@@ -88,6 +90,12 @@ final class EditChecks {
                             "%s, only a hash differs, which may include the generation: %s"
                                     .formatted(when, hashes.getFirst().location()));
         }
+        var defaulted = defaultedField(scenarios, problem);
+        if (defaulted.isPresent()) {
+            return new Outcome.Noted(
+                    "%s, the sample itself has other defaults: %s"
+                            .formatted(when, defaulted.get()));
+        }
         var refusal =
                 SampleStatus.refusal(
                         scenarios.subject, problem.run(), judge.reference(model).state());
@@ -102,6 +110,17 @@ final class EditChecks {
                                         && !scenarios.subject.isSample(each.object()))
                         .map(each -> each.object() + " is not updated");
         return scenarios.outcome(when + ", " + otherwise, problem, stale.toArray(String[]::new));
+    }
+
+    /** A webhook or the operator fills in what a sample lacks, and a later edit keeps that. */
+    private static Optional<String> defaultedField(Scenarios scenarios, Problem problem) {
+        return problem.differences().stream()
+                .filter(each ->
+                        each instanceof Difference.Field field
+                                && scenarios.subject.isSample(field.object())
+                                && field.path().startsWith("spec."))
+                .map(Difference::location)
+                .findFirst();
     }
 
     /** Any other field may well have no effect on objects, or only together with another. */
@@ -183,6 +202,9 @@ final class EditChecks {
         var when =
                 "After %s, with which Pods never become ready, and reverting that"
                         .formatted(edit.description());
+        if (problem != null && defaultedField(scenarios, problem).isPresent()) {
+            return new Outcome.Skipped("reverting the edit does not restore the sample's defaults");
+        }
         if (problem == null
                 && hasUnreadyPod(scenarios, judge.reference(repaired))
                 && hasUnreadyPod(scenarios, judge.observed(repaired))) {

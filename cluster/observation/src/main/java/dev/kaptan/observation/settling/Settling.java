@@ -18,6 +18,9 @@ public final class Settling {
     /** The wait ends after this many timeouts, even if there is still progress. */
     private static final int MAX_TIMEOUTS = 12;
 
+    /** A client that backs off doubles its pauses, and is a little late. In percent. */
+    private static final int NEXT_PAUSE = 220;
+
     /** What the samples so far amount to. */
     public enum Status {
         WAITING,
@@ -33,12 +36,16 @@ public final class Settling {
      * @param quietPeriod for which nothing at all may happen
      * @param stablePeriod for which only the state must stay the same. A client that polls, or
      *     rewrites a timestamp, delays the end but does not prevent it.
-     * @param timeout the longest wait for a write that does not repeat an earlier one
+     * @param timeout the longest wait for a write that does not repeat an earlier one, unless the
+     *     pauses so far call for more
      */
     public record Limits(Duration quietPeriod, Duration stablePeriod, Duration timeout) {}
 
-    /** The last times at which anything happened, the state changed, and there was progress. */
-    private record Times(Instant active, Instant changed, Instant progress) {}
+    /**
+     * The last times at which anything happened, the state changed, and there was progress; and the
+     * longest time without progress.
+     */
+    private record Times(Instant active, Instant changed, Instant progress, Duration pause) {}
 
     private final Limits limits;
     private final Instant start;
@@ -59,7 +66,7 @@ public final class Settling {
         return new Settling(
                 limits,
                 start,
-                new Times(start, start, start),
+                new Times(start, start, start, Duration.ZERO),
                 Set.of(),
                 new Sample(start, List.of(), Set.of(Signal.SUSPENDED)));
     }
@@ -88,19 +95,34 @@ public final class Settling {
                 new Times(
                         activeAt,
                         suspended || sample.has(Signal.STATE_CHANGED) ? now : last.changed,
-                        progress ? now : last.progress);
+                        progress ? now : last.progress,
+                        progress
+                                ? longer(last.pause, Duration.between(last.progress, now))
+                                : last.pause);
         return new Settling(limits, start, times, seen, sample);
     }
 
     public Status status() {
-        var stablePeriod = Collections.max(List.of(limits.quietPeriod, limits.stablePeriod));
+        var longest = limits.timeout.multipliedBy(MAX_TIMEOUTS);
+        var backoff =
+                Collections.min(
+                        List.of(last.pause.multipliedBy(NEXT_PAUSE).dividedBy(100), longest));
+        var timeout = longer(limits.timeout, backoff);
+        // A quiet period of a whole timeout is meant to outlast every pause.
+        var quietPeriod =
+                limits.quietPeriod.compareTo(limits.timeout) < 0
+                        ? limits.quietPeriod
+                        : longer(limits.quietPeriod, backoff);
+        var stablePeriod = longer(quietPeriod, limits.stablePeriod);
         boolean met = !latest.has(Signal.GOAL_UNMET);
-        if (met && !latest.has(Signal.COMPONENTS_BUSY) && (isSilent() || isStable(stablePeriod))) {
+        if (met
+                && !latest.has(Signal.COMPONENTS_BUSY)
+                && (isSilent(quietPeriod) || isStable(stablePeriod))) {
             return Status.SETTLED;
         }
-        if (!hasPassed(limits.timeout.plus(met ? stablePeriod : Duration.ZERO), last.progress)
+        if (!hasPassed(timeout.plus(met ? stablePeriod : Duration.ZERO), last.progress)
                 && !hasPassed(
-                        limits.timeout.multipliedBy(MAX_TIMEOUTS).plus(stablePeriod), start)) {
+                        longest.plus(timeout.minus(limits.timeout)).plus(stablePeriod), start)) {
             return Status.WAITING;
         }
         return hasPassed(
@@ -110,8 +132,12 @@ public final class Settling {
                 : Status.RESTLESS;
     }
 
-    private boolean isSilent() {
-        return hasPassed(limits.quietPeriod, last.active)
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? other : one;
+    }
+
+    private boolean isSilent(Duration period) {
+        return hasPassed(period, last.active)
                 && !latest.has(Signal.CLIENT_COMPUTES)
                 && !latest.has(Signal.SUSPENDED);
     }

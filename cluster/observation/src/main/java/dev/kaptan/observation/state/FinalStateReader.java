@@ -57,11 +57,12 @@ public final class FinalStateReader {
                     Map.entry(Pattern.compile("kube-api-access-\\w{5}"), "kube-api-access-*"));
 
     /**
-     * Allocated ports, copied resourceVersions, and the Java Operator SDK's note on its own writes.
+     * Allocated ports, copied resourceVersions, a DaemonSet's count of its templates, and the Java
+     * Operator SDK's note on its own writes.
      */
     private static final Pattern VOLATILE_FIELD =
             Pattern.compile(
-                    ".*\\.(nodePort|healthCheckNodePort|resourceVersion|javaoperatorsdk\\.io/previous)");
+                    ".*\\.(nodePort|healthCheckNodePort|resourceVersion|daemonset\\.template\\.generation|javaoperatorsdk\\.io/previous)");
 
     private final GeneratedNames names;
     private final Map<String, List<String>> ignoredFields;

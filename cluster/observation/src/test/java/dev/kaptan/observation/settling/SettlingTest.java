@@ -103,4 +103,19 @@ class SettlingTest {
         assertThat(end(millis -> Set.of(STATE_CHANGED), millis -> "field-" + millis))
                 .isEqualTo("RESTLESS at 121000");
     }
+
+    @Test
+    void aClientThatBacksOffMayPauseForLongerThanTheTimeout() {
+        var writes = Set.of(2_500, 7_600, 17_900, 38_400);
+
+        assertThat(
+                        end(
+                                millis ->
+                                        Set.of(
+                                                millis < 38_400
+                                                        ? Signal.GOAL_UNMET
+                                                        : Signal.GOAL_MET),
+                                millis -> writes.contains(millis) ? "f" + millis : null))
+                .isEqualTo("SETTLED at 38400");
+    }
 }

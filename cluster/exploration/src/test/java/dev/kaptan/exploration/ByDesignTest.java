@@ -1,0 +1,56 @@
+package dev.kaptan.exploration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.exploration.property.Outcome;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.stream.Stream;
+
+/** Asks the judge about what modeled operators may well do on purpose. */
+class ByDesignTest {
+    @ParameterizedTest
+    @CsvSource({
+        "PersistentVolumeClaim, Passed",
+        "Secret, Failed",
+        "Secret PersistentVolumeClaim, Noted",
+        "Secret Service PersistentVolumeClaim, Failed"
+    })
+    void onlyAClaimAndItsSecretsMayOutliveTheSample(String kinds, String outcome) {
+        var checker =
+                new SeededRuns(run ->
+                        Stream.of(kinds.split(" "))
+                                .forEach(kind -> run.put(kind, SeededRuns.UNOWNED, "{}")))
+                        .checker("cleans-up");
+
+        assertThat(SeededRuns.explore(checker).getFirst().outcome().getClass().getSimpleName())
+                .isEqualTo(outcome);
+    }
+
+    @Test
+    void anEditThatKeepsOtherDefaultsThanANewSampleGetsIsANote() {
+        var checker =
+                new SeededRuns(
+                                run -> {
+                                    if (run.step.matches("create|edit")) {
+                                        run.setDefault("memory");
+                                    }
+                                    run.put(
+                                            "Service",
+                                            "a",
+                                            "{spec: {size: %d, small: %s}}"
+                                                    .formatted(
+                                                            run.size(),
+                                                            run.step.equals("create-edited")));
+                                })
+                        .checker("level-triggered");
+
+        assertThat(SeededRuns.explore(checker).getFirst().outcome())
+                .isInstanceOfSatisfying(
+                        Outcome.Noted.class,
+                        noted -> assertThat(noted.text()).contains("spec.memory"));
+    }
+}
