@@ -2,12 +2,15 @@ package dev.kaptan.exploration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.exploration.judge.RunPlan;
 import dev.kaptan.exploration.property.Outcome;
+import dev.kaptan.exploration.report.Finding;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Asks the judge about what modeled operators may well do on purpose. */
@@ -52,5 +55,24 @@ class ByDesignTest {
                 .isInstanceOfSatisfying(
                         Outcome.Noted.class,
                         noted -> assertThat(noted.text()).contains("spec.memory"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 0", "600, 1"})
+    void anOperatorThatPollsGetsTheRequeueDelayToFinish(int seconds, int problems) {
+        var runs =
+                new SeededRuns(run -> {
+                    run.status("{phase: Creating}");
+                    if (run.waitsFor(Duration.ofSeconds(seconds))) {
+                        run.put("Service", "a", "{}");
+                        run.status("{phase: Running}");
+                    }
+                });
+        var checker = runs.checker("survives-faults");
+        var results = SeededRuns.explore(checker);
+
+        assertThat(checker.firstRun().problems()).hasSize(problems);
+        assertThat(Finding.of(results)).isEmpty();
+        assertThat(runs.count(RunPlan.Purpose.AWAIT_COMPLETION)).isEqualTo(1);
     }
 }

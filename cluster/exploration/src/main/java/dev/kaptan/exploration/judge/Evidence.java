@@ -54,6 +54,8 @@ public final class Evidence {
     /** The waits for a periodic sync that did not get to the wrong state. */
     final Set<RunPlan.Key> inconclusiveWaits = new HashSet<>();
 
+    final Set<Scenario> awaitedCompletions = new HashSet<>();
+
     private final Map<RunPlan.Key, Integer> diverged = new HashMap<>();
     private final List<Instability> instabilities = new ArrayList<>();
     private final Map<String, Denial> denials = new LinkedHashMap<>();
@@ -74,6 +76,7 @@ public final class Evidence {
         injections.putAll(known.injections);
         withoutRequeue.putAll(known.withoutRequeue);
         inconclusiveWaits.addAll(known.inconclusiveWaits);
+        awaitedCompletions.addAll(known.awaitedCompletions);
         diverged.putAll(known.diverged);
         instabilities.addAll(known.instabilities);
         denials.putAll(known.denials);
@@ -122,6 +125,11 @@ public final class Evidence {
         return max(settings.longQuietPeriod(), longestPause.plus(settings.quietPeriod()));
     }
 
+    /** Returns how long a run must be quiet to show that the operator has nothing left to do. */
+    Duration observationPeriod() {
+        return max(settings.timeout(), longQuietPeriod());
+    }
+
     /** Returns how long the operator may take for its next write. */
     Duration timeout() {
         return settings.timeout().plus(requeue);
@@ -167,6 +175,8 @@ public final class Evidence {
             }
         } else if (plan.purpose() == RunPlan.Purpose.AWAIT_REQUEUE) {
             addAfterRequeueDelay(plan, run);
+        } else if (plan.purpose() == RunPlan.Purpose.AWAIT_COMPLETION) {
+            addCompletion(run);
         } else if (injection == null) {
             addWithoutFault(run, plan.purpose() == RunPlan.Purpose.OBSERVE, check);
         } else {
@@ -217,6 +227,18 @@ public final class Evidence {
                             .with(run, true, false));
         } else {
             injections.put(injection, Injected.SURVIVED);
+        }
+    }
+
+    private void addCompletion(RunResult run) {
+        awaitedCompletions.add(run.scenario());
+        var pause = run.trace().longestPause();
+        if (run.failure() == null
+                && (run.ending() == RunResult.Ending.EXPECTED
+                        || pause.compareTo(settings.timeout()) > 0)) {
+            requeue = max(requeue, pause);
+            longestPause = max(longestPause, pause);
+            references.put(run.scenario(), Reference.EMPTY.with(run, true, false));
         }
     }
 

@@ -101,6 +101,18 @@ public final class Judge {
         return runs.first();
     }
 
+    /**
+     * Like {@link #observed}, but once waits for the requeue delay until a goal is met. Many
+     * operators poll for the readiness of their objects, rather than watch them.
+     */
+    public RunResult completed(Scenario scenario, Goal goal) {
+        if (settings.requeueDelay().compareTo(settings.timeout()) > 0
+                && !evidence.awaitedCompletions.contains(scenario)) {
+            throw missing(scenario, Purpose.AWAIT_COMPLETION, goal, 0);
+        }
+        return observed(scenario);
+    }
+
     private Reference runs(Scenario scenario) {
         return runs(scenario, Purpose.FIRST, Goal.NONE);
     }
@@ -370,12 +382,12 @@ public final class Judge {
                             goal.equals(Goal.NONE)
                                     ? evidence.longQuietPeriod()
                                     : settings.longQuietPeriod();
-                    case REPEAT, AWAIT_REQUEUE -> settings.longQuietPeriod();
-                    case OBSERVE -> settings.timeout();
+                    case REPEAT, AWAIT_REQUEUE, AWAIT_COMPLETION -> settings.longQuietPeriod();
+                    case OBSERVE -> evidence.observationPeriod();
                     case INJECT, CONFIRM -> settings.quietPeriod();
                 };
         var timeout =
-                key.purpose() == Purpose.AWAIT_REQUEUE
+                key.purpose() == Purpose.AWAIT_REQUEUE || key.purpose() == Purpose.AWAIT_COMPLETION
                         ? settings.requeueDelay().plus(settings.longQuietPeriod())
                         : evidence.timeout();
         return new MissingRun(

@@ -30,7 +30,9 @@ public record RunPlan(
         /** Shows whether a fault has the same effect again. */
         CONFIRM,
         /** Shows whether a periodic sync repairs a wrong state. */
-        AWAIT_REQUEUE;
+        AWAIT_REQUEUE,
+        /** Shows whether a periodic sync finishes the operator's work. */
+        AWAIT_COMPLETION;
 
         /** Returns whether a wrong state is followed by a restart, to see if a sync repairs it. */
         public boolean triesRestart() {

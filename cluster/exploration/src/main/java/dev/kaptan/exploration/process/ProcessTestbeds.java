@@ -1,5 +1,6 @@
 package dev.kaptan.exploration.process;
 
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -230,7 +232,19 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         }
     }
 
+    /** On an overloaded host, the controllers have been seen to replace the operator's Pod. */
     private TestCluster prepare(Lane lane) {
+        try {
+            return prepareOnce(lane);
+        } catch (ApiException failure) {
+            if (failure.code() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw failure;
+            }
+            return prepareOnce(lane);
+        }
+    }
+
+    private TestCluster prepareOnce(Lane lane) {
         var cluster = clusters.apply(endpoint.port());
         try {
             cluster.enableComponents();

@@ -2,8 +2,10 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.exploration.judge.Goal;
 import dev.kaptan.exploration.judge.RunResult;
 import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.ObjectState;
 import dev.kaptan.observation.timeline.ObjectFields;
@@ -106,14 +108,55 @@ final class SampleStatus {
                                                         .map(SampleStatus::shortened))
                                         .limit(1),
                                 missingKinds(run),
-                                samples(subject, run.state())
-                                        .flatMap(each -> unfinished(each).limit(1)))
+                                unfinished(subject, run.state()).values().stream())
                         .flatMap(Function.identity())
                         .toList();
         // A simulated Pod that is not ready is no sign by itself, but may be the cause.
         return signs.isEmpty() || subject.hasRealPods
                 ? signs
                 : Stream.concat(signs.stream(), unreadyPods(run.state()).limit(1)).toList();
+    }
+
+    /** Returns whether a sample is unfinished although nothing is known to keep it so. */
+    static boolean mayBePolling(Subject subject, RunResult run) {
+        var unfinished = unfinished(subject, run.state());
+        return run.failure() == null
+                && !unfinished.isEmpty()
+                && problems(subject, run).size() == unfinished.size();
+    }
+
+    /** Returns the goal that no sample is unfinished. */
+    static Goal completion(Subject subject) {
+        return state ->
+                unfinished(subject, state).keySet().stream()
+                        .<Difference>map(name -> new Difference.Count(name, 1, 0))
+                        .toList();
+    }
+
+    /** Returns the first sign for each sample that is unfinished, by its name. */
+    private static Map<String, String> unfinished(Subject subject, FinalState state) {
+        var all = samples(subject, state).toList();
+        var reporting =
+                all.stream()
+                        .filter(SampleStatus::hasStatus)
+                        .map(ObjectState::kind)
+                        .collect(Collectors.toSet());
+        var signs = new LinkedHashMap<String, String>();
+        for (var sample : all) {
+            unfinished(sample).findFirst().ifPresent(sign -> signs.put(sample.name(), sign));
+            if (!hasStatus(sample)
+                    && reporting.contains(sample.kind())
+                    && !sample.ignores("status")) {
+                signs.put(
+                        sample.name(),
+                        sample.name() + ": has no status, unlike others of its kind");
+            }
+        }
+        return signs;
+    }
+
+    private static boolean hasStatus(ObjectState sample) {
+        return !sample.object().path("status").isEmpty();
     }
 
     private static Stream<String> missingKinds(RunResult run) {
@@ -133,16 +176,18 @@ final class SampleStatus {
         if (failure != null) {
             return failure.rejected().size() < all.size() ? failure.rejected() : Map.of();
         }
+        var signs = unfinished(subject, run.state());
         var stuck = new LinkedHashMap<Manifest, String>();
-        boolean works = false;
-        for (var sample : samples(subject, run.state()).toList()) {
-            var reason = unfinished(sample).findFirst();
-            works |= reason.isEmpty() && !sample.object().path("status").isEmpty();
-            all.stream()
-                    .filter(each -> ObjectFields.describe(each.object()).equals(sample.name()))
-                    .forEach(each -> reason.ifPresent(text -> stuck.put(each, text)));
+        for (var sample : all) {
+            var sign = signs.get(ObjectFields.describe(sample.object()));
+            if (sign != null) {
+                stuck.put(sample, sign);
+            }
         }
-        return works ? stuck : Map.of();
+        return samples(subject, run.state())
+                        .anyMatch(each -> hasStatus(each) && !signs.containsKey(each.name()))
+                ? stuck
+                : Map.of();
     }
 
     /**

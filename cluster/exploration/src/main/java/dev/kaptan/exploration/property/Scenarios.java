@@ -71,9 +71,16 @@ final class Scenarios {
         if (run.failure() != null) {
             return run;
         }
-        return subject.hasTest && !subject.selection.properties().contains(Property.IDLE)
-                ? judge.reference(mainAfter(first))
-                : judge.observed(mainAfter(first));
+        var create = mainAfter(first);
+        if (subject.hasTest) {
+            return subject.selection.properties().contains(Property.IDLE)
+                    ? judge.observed(create)
+                    : judge.reference(create);
+        }
+        var observed = judge.observed(create);
+        return SampleStatus.mayBePolling(subject, observed)
+                ? judge.completed(create, SampleStatus.completion(subject))
+                : observed;
     }
 
     private boolean endsWithItsJobs(RunResult run) {
