@@ -146,6 +146,11 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
             write(Caller.OPERATOR, kind + "/" + name, object);
         }
 
+        void fail(String request, int code) {
+            timeline.add(
+                    new TimelineEntry.Rejected(now, Caller.OPERATOR, request, code, "refused"));
+        }
+
         void delete(String kind, String name) {
             write(Caller.OPERATOR, kind + "/" + name, null);
         }

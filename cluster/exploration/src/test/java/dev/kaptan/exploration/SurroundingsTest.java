@@ -8,8 +8,11 @@ import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.exploration.property.FirstRun;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks what the first run of a modeled operator shows about its surroundings. */
@@ -51,7 +54,7 @@ class SurroundingsTest {
         var first =
                 withPendingPod(
                         "{nodeSelector: {disk: ssd, kubernetes.io/os: linux}, containers:"
-                            + " [{resources: {limits: {cpu: 1, example.com/gpu: 1}}}]}",
+                                + " [{resources: {limits: {cpu: 1, example.com/gpu: 1}}}]}",
                         "Insufficient example.com/gpu");
         var next = GIVEN.adaptedTo(first, true);
 
@@ -123,5 +126,20 @@ class SurroundingsTest {
 
         assertThat(first.problems()).hasSize(1);
         assertThat(GIVEN.adaptedTo(first, true)).isEqualTo(GIVEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"422, false, 1", "422, true, 0", "409, false, 0"})
+    void anOperatorWhoseWriteStaysInvalidIsStuck(int code, boolean corrected, int problems) {
+        var first =
+                firstRun(run -> {
+                    run.put("Service", "a", "{}");
+                    IntStream.range(0, 3).forEach(attempt -> run.fail("create ingresses a", code));
+                    if (corrected) {
+                        run.put("Ingress", "a", "{}");
+                    }
+                });
+
+        assertThat(first.problems()).hasSize(problems);
     }
 }

@@ -158,7 +158,7 @@ final class EditChecks {
                 "After %s, a new resource gets the same objects and the same status."
                         .formatted(edit.description()),
                 field.id(),
-                Set.of(field.id()),
+                Set.of(field.podFieldId()),
                 judge.reference(created));
     }
 

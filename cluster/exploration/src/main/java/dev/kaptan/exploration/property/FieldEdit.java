@@ -5,6 +5,8 @@ import dev.kaptan.observation.timeline.TextDiff;
 
 import tools.jackson.databind.JsonNode;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -44,5 +46,16 @@ record FieldEdit(Manifest sample, String path, JsonNode before, JsonNode after, 
                 ? "setting %s to %s".formatted(field, value)
                 : "changing %s from %s to %s"
                         .formatted(field, TextDiff.excerpt(before.toString(), 0), value);
+    }
+
+    /** Like {@link #id}, for the field of a Pod that this one is a part of. */
+    String podFieldId() {
+        var names = List.of(path.split("\\.", -1));
+        int last =
+                IntStream.range(0, names.size())
+                        .filter(i -> PodFields.isKnown(names.get(i)))
+                        .findFirst()
+                        .orElse(names.size() - 1);
+        return sample.kind() + ":" + String.join(".", names.subList(0, last + 1));
     }
 }

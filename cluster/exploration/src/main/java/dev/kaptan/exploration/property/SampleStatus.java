@@ -8,6 +8,7 @@ import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.ObjectState;
+import dev.kaptan.observation.timeline.NewWrites;
 import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
@@ -27,9 +28,15 @@ import java.util.stream.Stream;
 final class SampleStatus {
     private static final Pattern CONDITION =
             Pattern.compile("status\\.conditions\\[(.+)]\\.status");
+    private static final String GOOD =
+            "ready|available|reconciled|reconcilesuccess|synced|healthy|resolved|valid|accepted|installed|deployed|provisioned";
     private static final Pattern GOOD_IF_TRUE =
             Pattern.compile(
-                    "(?i)(?!.*(not|un|update|upgrade|version)(ready|available|healthy)).*(ready|available|reconciled|reconcilesuccess|synced|healthy)");
+                    "(?i)(?!.*(not|un|(?<![a-z])in|update|upgrade|version)("
+                            + GOOD
+                            + ")).*("
+                            + GOOD
+                            + ")");
     private static final Pattern BAD_IF_TRUE =
             Pattern.compile("(?i)(?!no).*(degraded|failed|failure|error|stalled)");
     private static final Pattern PHASE =
@@ -59,6 +66,12 @@ final class SampleStatus {
             Pattern.compile(
                     "(?i)(not|n't) (supported|allowed|permitted|possible)|unsupported|can"
                         + " ?not|can't|must not|immutable|forbidden|refus|reject|prohibit|invalid");
+
+    /** controller-runtime recovers from a panic, and tries again. */
+    private static final Pattern PANIC = Pattern.compile("panic: .*?\\[recovered]");
+
+    private static final int MIN_REJECTIONS = 3;
+    private static final int UNPROCESSABLE = 422;
 
     private static final int MAX_LINE_LENGTH = 200;
 
@@ -108,6 +121,8 @@ final class SampleStatus {
                                                         .map(SampleStatus::shortened))
                                         .limit(1),
                                 missingKinds(run),
+                                panic(run),
+                                rejectedWrite(run),
                                 unfinished(subject, run.state()).values().stream())
                         .flatMap(Function.identity())
                         .toList();
@@ -157,6 +172,34 @@ final class SampleStatus {
 
     private static boolean hasStatus(ObjectState sample) {
         return !sample.object().path("status").isEmpty();
+    }
+
+    private static Stream<String> panic(RunResult run) {
+        return PANIC.matcher(run.trace().diagnostics())
+                .results()
+                .limit(1)
+                .map(each -> shortened("The operator logs a " + each.group()));
+    }
+
+    /** Returns a write that the operator still repeats at the end, although it is invalid. */
+    private static Stream<String> rejectedWrite(RunResult run) {
+        var own =
+                run.trace().lastStep().stream()
+                        .filter(each -> each.client().equals(Caller.OPERATOR))
+                        .toList();
+        var progress = NewWrites.among(own);
+        return own.stream()
+                .skip(progress.isEmpty() ? 0 : own.indexOf(progress.getLast()))
+                .filter(each ->
+                        each instanceof TimelineEntry.Rejected rejected
+                                && rejected.code() == UNPROCESSABLE)
+                .map(TimelineEntry::summary)
+                .distinct()
+                .filter(summary ->
+                        own.stream().filter(each -> each.summary().equals(summary)).count()
+                                >= MIN_REJECTIONS)
+                .limit(1)
+                .map(summary -> withoutMiddle("The API server keeps rejecting the " + summary));
     }
 
     private static Stream<String> missingKinds(RunResult run) {
@@ -322,7 +365,7 @@ final class SampleStatus {
                 .anyMatch(each ->
                         each instanceof TimelineEntry.Rejected rejected
                                 && each.client().equals(Caller.OPERATOR)
-                                && rejected.code() == 422)) {
+                                && rejected.code() == UNPROCESSABLE)) {
             return Optional.empty();
         }
         var usual = statusValues(subject, expected).toList();
