@@ -144,7 +144,7 @@ final class ExploreManifestOptions {
                         ManifestFiles.isKustomization(path)
                                 ? render(path)
                                 : read("--install", List.of(path)));
-        var beside = path.resolveSibling("crd");
+        var beside = path.toAbsolutePath().normalize().resolveSibling("crd");
         if (crds.isEmpty()
                 && objects.stream()
                         .noneMatch(each -> each.kind().equals("CustomResourceDefinition"))

@@ -14,6 +14,7 @@ import dev.kaptan.observation.state.ObjectState;
 
 import io.fabric8.kubernetes.api.Pluralize;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 record Surroundings(
         OperatorManifests manifests,
         int nodes,
-        List<NodeRequirements> requirements,
+        NodeRequirements requirements,
         List<String> assumptions,
         List<String> leftOut) {
 
@@ -50,8 +51,15 @@ record Surroundings(
     private static final Pattern CROWDED =
             Pattern.compile("anti-affinity|Insufficient (cpu|memory)|free ports|Too many pods");
 
+    /** Has the labels that another value would take from the Pods that already run. */
+    private static final JsonNode SIMULATED_NODE =
+            Json.parse(
+                    """
+                    {"metadata": {"labels": {"kubernetes.io/arch": "", "beta.kubernetes.io/arch": ""}}}
+                    """);
+
     Surroundings(OperatorManifests manifests, int nodes) {
-        this(manifests, nodes, List.of(), List.of(), List.of());
+        this(manifests, nodes, NodeRequirements.NONE, List.of(), List.of());
     }
 
     /**
@@ -67,7 +75,7 @@ record Surroundings(
             next = next.withCrd(kind);
         }
         for (var claim : ofKind(state, "PersistentVolumeClaim").toList()) {
-            next = next.withStorageClassOf(claim);
+            next = next.withStorageClassOf(claim, state);
         }
         if (simulated) {
             next = next.withNodesFor(state);
@@ -137,10 +145,11 @@ record Surroundings(
                         .formatted(missing.kind(), missing.group(), missing.version()));
     }
 
-    private Surroundings withStorageClassOf(ObjectNode claim) {
+    private Surroundings withStorageClassOf(ObjectNode claim, FinalState state) {
         var name = Json.text(claim, "spec", "storageClassName");
         if (name.isEmpty()
                 || name.equals("standard")
+                || state.contains("StorageClass " + name)
                 || !Json.text(claim, "status", "phase").equals("Pending")) {
             return this;
         }
@@ -155,7 +164,7 @@ record Surroundings(
     private Surroundings withNodesFor(FinalState state) {
         var pending =
                 ofKind(state, "Pod").filter(each -> !whyUnschedulable(each).isEmpty()).toList();
-        var unmet =
+        var all =
                 Stream.concat(
                                 pending.stream().map(each -> each.path("spec")),
                                 ofKind(state, "DaemonSet")
@@ -165,8 +174,8 @@ record Surroundings(
                                                         == 0)
                                         .map(each -> Json.at(each, "spec", "template", "spec")))
                         .map(NodeRequirements::of)
-                        .filter(each -> !each.isEmpty())
-                        .toList();
+                        .map(each -> each.unmetBy(SIMULATED_NODE, false))
+                        .reduce(requirements, NodeRequirements::and);
         boolean crowded =
                 nodes < MAX_NODES
                         && pending.stream()
@@ -177,14 +186,7 @@ record Surroundings(
             sentences.remove(nodeCount(nodes));
             sentences.add(nodeCount(count));
         }
-        return new Surroundings(
-                manifests,
-                count,
-                joined(requirements, unmet),
-                joined(
-                        sentences,
-                        unmet.stream().flatMap(each -> each.describe().stream()).toList()),
-                leftOut);
+        return new Surroundings(manifests, count, all, joined(sentences, all.describe()), leftOut);
     }
 
     private static String nodeCount(int count) {
@@ -201,7 +203,7 @@ record Surroundings(
     /** Lets the nodes of a new cluster meet the requirements, and returns it. */
     TestCluster prepare(TestCluster cluster) {
         try {
-            for (var each : requirements) {
+            if (!requirements.isEmpty()) {
                 cluster.awaitComponents();
                 for (var node : Json.objectsAt(cluster.gateway().get("/api/v1/nodes"), "items")) {
                     cluster.gateway()
@@ -210,7 +212,7 @@ record Surroundings(
                                     "/api/v1/nodes/%s/status"
                                             .formatted(Json.text(node, "metadata", "name")),
                                     "application/merge-patch+json",
-                                    each.unmetBy(node, true).patchFor(node).toString());
+                                    requirements.patchFor(node).toString());
                 }
             }
             return cluster;

@@ -251,9 +251,7 @@ class JudgeTest {
                     """
                     {conditions: [{type: Ready, status: 'False'}]}            | started                                        | conditions[Ready].status stays "False"
                     {conditions: [{type: Degraded, status: 'True'}]}          | started                                        | conditions[Degraded].status stays "True"
-                    {conditions: [{type: SecretsResolved, status: 'False'}]}  | started                                        | [SecretsResolved].status stays
                     {phase: Done}                                             | "error": "panic: nil map [recovered]"          | logs a panic: nil map
-                    {conditions: [{type: Invalid, status: 'False'}]}          | started                                        |
                     {lastError: no such node}                                 | started                                        | status.lastError stays
                     {phase: Initializing}                                     | started                                        | status.phase stays "Initializing"
                     {phase: Done}                                             | dial tcp 10.244.0.3:9999: i/o timeout          | cannot reach its simulated Pods

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,13 +67,16 @@ class SurroundingsTest {
     }
 
     @Test
-    void aDaemonSetWithoutPodsGetsItsLabel() {
+    void aDaemonSetWithoutPodsGetsALabelThatNoOtherPodLoses() {
         var first =
                 firstRun(run ->
-                        run.put(
-                                "DaemonSet",
-                                "a",
-                                "{spec: {template: {spec: {nodeSelector: {role: edge}}}}}"));
+                        Stream.of("role: edge", "role: core", "kubernetes.io/arch: s390x")
+                                .forEach(label ->
+                                        run.put(
+                                                "DaemonSet",
+                                                label.replaceAll("\\W", ""),
+                                                "{spec: {template: {spec: {nodeSelector: {%s}}}}}"
+                                                        .formatted(label))));
 
         assertThat(GIVEN.adaptedTo(first, true).assumptions())
                 .containsExactly("Nodes have the label role=edge.");
@@ -141,5 +145,33 @@ class SurroundingsTest {
                 });
 
         assertThat(first.problems()).hasSize(problems);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DependenciesInstalled, False",
+        "SecretsResolved, False",
+        "TLSReady, False",
+        "example.com/ready, False",
+        "ReconcileSuccess, False",
+        "NodeFailure, True",
+        "Stalled, True",
+        "Invalid, never",
+        "Unavailable, never",
+        "PodsNotReady, never",
+        "UpdateAvailable, never",
+        "NoError, never",
+        "Progressing, never"
+    })
+    void aConditionIsJudgedByItsWords(String type, String stuckIf) {
+        for (var status : List.of("True", "False")) {
+            var first =
+                    firstRun(run ->
+                            run.status(
+                                    "{conditions: [{type: %s, status: '%s'}]}"
+                                            .formatted(type, status)));
+
+            assertThat(first.problems()).as(status).hasSize(status.equals(stuckIf) ? 1 : 0);
+        }
     }
 }

@@ -230,6 +230,7 @@ public final class Evidence {
         }
     }
 
+    /** The run has ended with the work, so the operator is then observed anew, and for longer. */
     private void addCompletion(RunResult run) {
         awaitedCompletions.add(run.scenario());
         var pause = run.trace().longestPause();
@@ -238,7 +239,7 @@ public final class Evidence {
                         || pause.compareTo(settings.timeout()) > 0)) {
             requeue = max(requeue, pause);
             longestPause = max(longestPause, pause);
-            references.put(run.scenario(), Reference.EMPTY.with(run, true, false));
+            references.put(run.scenario(), Reference.EMPTY.with(run, false, false));
         }
     }
 

@@ -56,11 +56,7 @@ public final class OperatorRelease {
                                         isSetup(each) && canBeCreated(each) && !isSample(each))),
                 given.samples().stream().filter(each -> !isForeignSample(each)).toList(),
                 given.then(),
-                joined(
-                        given.rbac(),
-                        ofKind("(Cluster)?Role").findAny().isPresent()
-                                ? ofKind(ROLES)
-                                : Stream.empty()),
+                joined(given.rbac(), hasRoles() ? ofKind(ROLES) : Stream.empty()),
                 joined(
                         given.webhooks(),
                         ofKind(WEBHOOKS)
@@ -69,7 +65,8 @@ public final class OperatorRelease {
                 joined(
                         given.deployment(),
                         Stream.concat(
-                                Stream.of(own), objects.stream().filter(this::isBesideOperator))),
+                                Stream.of(own).filter(any -> given.deployment().isEmpty()),
+                                objects.stream().filter(this::isBesideOperator))),
                 given.namespace());
     }
 
@@ -83,6 +80,9 @@ public final class OperatorRelease {
     /** A folder of samples may also show the resources of other projects. */
     private boolean isForeignSample(Manifest sample) {
         return !canBeCreated(sample)
+                && crds.stream()
+                        .noneMatch(crd ->
+                                Json.text(crd.object(), "spec", "group").equals(sample.group()))
                 && given.samples().stream()
                         .anyMatch(each -> OperatorManifests.definition(crds, each).isPresent());
     }
@@ -95,7 +95,13 @@ public final class OperatorRelease {
     private boolean isSetup(Manifest object) {
         return !object.equals(operator.manifest())
                 && !isBesideOperator(object)
-                && !object.kind().matches(String.join("|", OperatorManifests.CRD, ROLES, WEBHOOKS));
+                && !object.kind().matches(OperatorManifests.CRD + "|" + WEBHOOKS)
+                && !(hasRoles() && object.kind().matches(ROLES));
+    }
+
+    /** Without a role of its own, the operator is an administrator. */
+    private boolean hasRoles() {
+        return ofKind("(Cluster)?Role").findAny().isPresent();
     }
 
     /** An APIService without its server would break discovery. */

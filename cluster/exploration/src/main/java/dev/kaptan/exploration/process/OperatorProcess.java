@@ -148,7 +148,10 @@ final class OperatorProcess implements OperatorInstance {
     private boolean lacksWebhookServer() {
         var network = testbed.lane.network();
         int port = shared.program.webhookPort();
-        return shared.manifests.needsWebhooks()
+        // A test may use any version of a CRD.
+        return (shared.program.test() == null
+                        ? shared.manifests.needsWebhooks()
+                        : shared.manifests.hasWebhooks())
                 && !(network == null
                         ? isListening(port)
                         : network.holder().portsInNamespace().contains(port));

@@ -5,7 +5,9 @@ import dev.kaptan.exploration.judge.Goal;
 import dev.kaptan.exploration.judge.Problem;
 import dev.kaptan.exploration.judge.RunResult;
 import dev.kaptan.exploration.judge.Scenario;
+import dev.kaptan.exploration.judge.Step;
 import dev.kaptan.observation.state.Difference;
+import dev.kaptan.observation.timeline.ObjectFields;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -114,11 +116,18 @@ final class EditChecks {
 
     /** A webhook or the operator fills in what a sample lacks, and a later edit keeps that. */
     private static Optional<String> defaultedField(Scenarios scenarios, Problem problem) {
+        var given =
+                problem.run().scenario().step() instanceof Step.Apply apply
+                        ? apply.to().stream()
+                                .flatMap(each -> ObjectFields.of(each.object()).keySet().stream())
+                                .toList()
+                        : List.<String>of();
         return problem.differences().stream()
                 .filter(each ->
                         each instanceof Difference.Field field
                                 && scenarios.subject.isSample(field.object())
-                                && field.path().startsWith("spec."))
+                                && field.path().startsWith("spec.")
+                                && !given.contains(field.path()))
                 .map(Difference::location)
                 .findFirst();
     }

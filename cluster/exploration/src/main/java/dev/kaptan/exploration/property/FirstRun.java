@@ -28,7 +28,13 @@ public record FirstRun(
      * Returns the kinds for want of which the operator does not work, as far as its output says.
      */
     public List<MissingKind> missingKinds() {
-        return MissingKind.in(run.trace().diagnostics(), whyUnexplorable() != null);
+        var failure = run.failure();
+        boolean gaveUp =
+                failure == null
+                        ? !wrote
+                        : failure.reason() == RunFailure.Reason.EXITS
+                                || failure.reason() == RunFailure.Reason.DOES_NOT_START;
+        return MissingKind.in(run.trace().diagnostics(), gaveUp);
     }
 
     /** Returns why no check can say anything about the operator, or null. */

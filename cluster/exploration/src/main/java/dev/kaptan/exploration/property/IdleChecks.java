@@ -66,6 +66,7 @@ final class IdleChecks {
         var shortest = scenarios.judge.settings().timeout().dividedBy(3);
         var loops =
                 afterwards(run).values().stream()
+                        .map(each -> within(scenarios.judge.settings().timeout(), each))
                         .filter(each ->
                                 each.size() >= MIN_REPETITIONS
                                         && span(each).compareTo(shortest) >= 0)
@@ -89,6 +90,12 @@ final class IdleChecks {
                 symptom,
                 Set.of(symptom),
                 run);
+    }
+
+    /** An observation may last for longer than the timeout. */
+    private static List<TimelineEntry> within(Duration window, List<TimelineEntry> entries) {
+        var end = entries.getFirst().time().plus(window);
+        return entries.stream().takeWhile(each -> !each.time().isAfter(end)).toList();
     }
 
     private static Duration span(List<TimelineEntry> entries) {

@@ -136,9 +136,9 @@ public record PropertyRules(Subject subject) {
         var requeue = judge.evidence().requeue();
         if (requeue.isPositive()) {
             notes.put(
-                    "Late repairs",
+                    "Late syncs",
                     List.of(
-                            "The operator repairs some states only with a periodic sync, after up"
+                            "The operator reaches some states only with a periodic sync, after up"
                                     + " to "
                                     + GoDuration.format(requeue)));
         }

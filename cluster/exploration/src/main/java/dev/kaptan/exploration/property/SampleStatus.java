@@ -16,6 +16,7 @@ import dev.kaptan.observation.timeline.TimelineEntry;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,17 +29,18 @@ import java.util.stream.Stream;
 final class SampleStatus {
     private static final Pattern CONDITION =
             Pattern.compile("status\\.conditions\\[(.+)]\\.status");
-    private static final String GOOD =
-            "ready|available|reconciled|reconcilesuccess|synced|healthy|resolved|valid|accepted|installed|deployed|provisioned";
+
+    /** These match the words of a condition's type, in lower case and with spaces between them. */
     private static final Pattern GOOD_IF_TRUE =
             Pattern.compile(
-                    "(?i)(?!.*(not|un|(?<![a-z])in|update|upgrade|version)("
-                            + GOOD
-                            + ")).*("
-                            + GOOD
-                            + ")");
+                    "(?!.*\\b(no|not|update|upgrade|version)"
+                        + " \\w+$).*\\b(ready|available|reconciled|reconcile"
+                        + " success|synced|healthy|resolved|valid|accepted|installed|deployed|provisioned)");
+
     private static final Pattern BAD_IF_TRUE =
-            Pattern.compile("(?i)(?!no).*(degraded|failed|failure|error|stalled)");
+            Pattern.compile("(?!not? ).*\\b(degraded|failed|failure|error|stalled)");
+    private static final Pattern WORD_BOUNDARY =
+            Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[\\W_]+");
     private static final Pattern PHASE =
             Pattern.compile("status\\.\\w*([pP]hase|[sS]tate|[sS]tatus)");
     private static final Pattern ERROR = Pattern.compile("(?i)status\\.(last)?error(message)?");
@@ -350,7 +352,11 @@ final class SampleStatus {
                     || (ERROR.matcher(path).matches() && value.matches("(?s)\".+\""));
         }
         return (value.equals("\"True\"") ? BAD_IF_TRUE : GOOD_IF_TRUE)
-                .matcher(condition.group(1))
+                .matcher(
+                        WORD_BOUNDARY
+                                .matcher(condition.group(1))
+                                .replaceAll(" ")
+                                .toLowerCase(Locale.ROOT))
                 .matches();
     }
 

@@ -127,14 +127,17 @@ final class Scenarios {
     List<Difference> leftovers(FinalState state) {
         var left =
                 state.filter(each ->
-                        (subject.isSample(each.name()) && !started.contains(each.name()))
+                        (subject.isSample(each.name())
+                                        && (!started.contains(each.name()) || isTerminating(each)))
                                 || (isChild(each)
                                         && !isShared(each)
                                         && !each.kind().equals("PersistentVolumeClaim"))
-                                || (each.kind().equals("Namespace")
-                                        && each.fields()
-                                                .containsKey("metadata.deletionTimestamp")));
+                                || (each.kind().equals("Namespace") && isTerminating(each)));
         return judge.evidence().variation().differences(FinalState.EMPTY, left);
+    }
+
+    private static boolean isTerminating(ObjectState object) {
+        return object.fields().containsKey("metadata.deletionTimestamp");
     }
 
     /**

@@ -123,6 +123,12 @@ class OperatorReleaseTest {
         assertThat(manifests(RELEASE, sample("v2", "name: a"), foreign).samples()).hasSize(1);
         assertThatThrownBy(() -> manifests(RELEASE, foreign))
                 .hasMessageContaining("no matches for kind");
+        assertThatThrownBy(() ->
+                        manifests(
+                                RELEASE,
+                                sample("v2", "name: a"),
+                                sample("v2", "name: b").replace("Cache", "Cahce")))
+                .hasMessageContaining("no matches for kind");
     }
 
     @Test

@@ -27,6 +27,8 @@ public record NodeRequirements(Map<String, List<String>> labels, Set<String> res
 
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
+    public static final NodeRequirements NONE = new NodeRequirements(Map.of(), Set.of());
+
     public NodeRequirements {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         resources = Collections.unmodifiableSet(new TreeSet<>(resources));
@@ -58,6 +60,16 @@ public record NodeRequirements(Map<String, List<String>> labels, Set<String> res
                         .flatMap(each ->
                                 Json.at(each, "resources", "limits").propertyNames().stream())
                         .filter(name -> name.contains("/") || name.startsWith("hugepages-"))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Returns the requirements of both. Where they name the same label, these apply. */
+    public NodeRequirements and(NodeRequirements other) {
+        var all = new HashMap<>(other.labels);
+        all.putAll(labels);
+        return new NodeRequirements(
+                all,
+                Stream.concat(resources.stream(), other.resources.stream())
                         .collect(Collectors.toSet()));
     }
 
