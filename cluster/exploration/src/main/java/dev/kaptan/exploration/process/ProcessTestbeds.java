@@ -232,7 +232,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         }
     }
 
-    /** On an overloaded host, the controllers have been seen to replace the operator's Pod. */
+    /** On an overloaded host, the operator's Pod has in rare cases been gone after its creation. */
     private TestCluster prepare(Lane lane) {
         try {
             return prepareOnce(lane);
