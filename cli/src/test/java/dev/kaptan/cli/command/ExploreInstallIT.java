@@ -4,6 +4,7 @@ import static dev.kaptan.cli.command.CommandUnderTest.TIMEOUT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs the first command of the guide in a project whose samples do not work as they are. */
+@Tag("extended")
 class ExploreInstallIT {
     private static final Path GREETING =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
