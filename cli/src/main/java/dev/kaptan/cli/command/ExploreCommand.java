@@ -144,7 +144,7 @@ final class ExploreCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Most runs at once; more than twice the CPUs start only while those are idle"
-                        + " (default: five times the CPUs, up to 16; 1 with --test)")
+                            + " (default: five times the CPUs, up to 16; 1 with --test)")
     private @Nullable Integer jobs;
 
     @Option(
