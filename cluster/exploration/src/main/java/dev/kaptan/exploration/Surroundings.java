@@ -11,6 +11,7 @@ import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.NodeRequirements;
 import dev.kaptan.observation.state.ObjectState;
+import dev.kaptan.observation.timeline.ObjectFields;
 
 import io.fabric8.kubernetes.api.Pluralize;
 
@@ -77,6 +78,11 @@ record Surroundings(
         for (var claim : ofKind(state, "PersistentVolumeClaim").toList()) {
             next = next.withStorageClassOf(claim, state);
         }
+        if (!first.wrote() || !first.problems().isEmpty()) {
+            for (var secret : MissingSecrets.of(manifests.samples(), first)) {
+                next = next.withSecret(secret, state);
+            }
+        }
         if (simulated) {
             next = next.withNodesFor(state);
         }
@@ -98,9 +104,12 @@ record Surroundings(
         return Stream.concat(first.stream(), more.stream()).distinct().toList();
     }
 
+    /** Replaces an earlier assumption about the object, but nothing that the user has given. */
     private Surroundings withObject(ObjectNode object, String assumption) {
         var manifest = new Manifest("an assumed " + Json.text(object, "kind"), object);
-        return manifest.among(manifests.crds()) != null || manifest.among(manifests.setup()) != null
+        var earlier = manifest.among(manifests.setup());
+        return manifest.among(manifests.crds()) != null
+                        || (earlier != null && !earlier.source().equals(manifest.source()))
                 ? this
                 : new Surroundings(
                         manifests.adding(List.of(manifest)),
@@ -108,6 +117,14 @@ record Surroundings(
                         requirements,
                         joined(assumptions, List.of(assumption)),
                         leftOut);
+    }
+
+    /** The operator may have created it after its first attempt to read it. */
+    private Surroundings withSecret(ObjectNode secret, FinalState state) {
+        var name = ObjectFields.describe(secret);
+        return state.all().anyMatch(each -> each.name().equals(name) && each.creations() > 0)
+                ? this
+                : withObject(secret, name + " exists, with placeholders as values.");
     }
 
     /** A CRD cannot bring back a removed version of a built-in kind. */

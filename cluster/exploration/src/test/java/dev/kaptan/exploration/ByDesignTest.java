@@ -3,10 +3,8 @@ package dev.kaptan.exploration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.exploration.judge.RunPlan;
-import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.report.Finding;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,28 +31,31 @@ class ByDesignTest {
                 .isEqualTo(outcome);
     }
 
-    @Test
-    void anEditThatKeepsOtherDefaultsThanANewSampleGetsIsANote() {
+    @ParameterizedTest
+    @CsvSource({"true, Noted, spec.memory", "false, Failed, spec.size"})
+    void otherDefaultsThanANewSampleGetsAreANoteAndHideNoBug(
+            boolean updates, String outcome, String field) {
         var checker =
                 new SeededRuns(
                                 run -> {
                                     if (run.step.matches("create|edit")) {
                                         run.setDefault("memory");
                                     }
-                                    run.put(
-                                            "Service",
-                                            "a",
-                                            "{spec: {size: %d, small: %s}}"
-                                                    .formatted(
-                                                            run.size(),
-                                                            run.step.equals("create-edited")));
+                                    if (updates || !run.has("Service", "a")) {
+                                        run.put(
+                                                "Service",
+                                                "a",
+                                                "{spec: {size: %d, small: %s}}"
+                                                        .formatted(
+                                                                run.size(),
+                                                                run.hasField("memory")));
+                                    }
                                 })
                         .checker("level-triggered");
 
-        assertThat(SeededRuns.explore(checker).getFirst().outcome())
-                .isInstanceOfSatisfying(
-                        Outcome.Noted.class,
-                        noted -> assertThat(noted.text()).contains("spec.memory"));
+        assertThat(SeededRuns.explore(checker).getFirst().outcome().toString())
+                .startsWith(outcome)
+                .contains(field);
     }
 
     @ParameterizedTest

@@ -133,6 +133,10 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
             return plan.last().limits().timeout().compareTo(delay) > 0;
         }
 
+        boolean hasField(String field) {
+            return objects.get("Cache/a").path("spec").has(field);
+        }
+
         boolean has(String kind, String name) {
             return objects.containsKey(kind + "/" + name);
         }

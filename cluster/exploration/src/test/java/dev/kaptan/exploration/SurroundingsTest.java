@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.exploration.SeededRuns.Run;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.exploration.manifest.ManifestFiles;
+import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.property.FirstRun;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -124,6 +127,78 @@ class SurroundingsTest {
         assertThat(next.adaptedTo(first, true)).isEqualTo(next);
     }
 
+    private static Surroundings withSample(String yaml) {
+        var given = SeededRuns.MANIFESTS;
+        return new Surroundings(
+                new OperatorManifests(
+                        given.namespace(),
+                        given.crds(),
+                        given.setup(),
+                        ManifestFiles.parse("b.yaml", yaml),
+                        given.sequence(),
+                        given.roles(),
+                        given.webhooks(),
+                        null),
+                1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{secretName: login, tokenKey: token}",
+                "{db: {passwordSecretRef: {name: login, key: token}}}",
+                "{env: [{valueFrom: {secretKeyRef: {name: login, key: token}}}]}",
+                "{auth: {existingSecret: login, key: token}, tlsSecret: log}"
+            })
+    void aSecretThatASampleNamesIsAssumedOnceItIsMissed(String spec) {
+        var given =
+                withSample(
+                        "{apiVersion: example.com/v1, kind: Cache, metadata: {name: a, namespace: default}, spec: %s}"
+                                .formatted(spec));
+        var missed =
+                firstRun(run ->
+                        run.status("{phase: Failed, message: 'Secret \"login\" not found'}"));
+        var next = given.adaptedTo(missed, true);
+
+        assertThat(next.assumptions())
+                .containsExactly("Secret default/login exists, with placeholders as values.");
+        assertThat(keys(next)).containsExactly("username", "password", "token");
+        assertThat(next.adaptedTo(missed, true)).isEqualTo(next);
+
+        var lacksKey =
+                firstRun(run -> {
+                    run.status("{phase: Pending}");
+                    run.put(
+                            "Pod",
+                            "a",
+                            "{spec: {secretKeyRef: {name: login, key: url}}, status: {message:"
+                                    + " \"couldn't find key url in Secret default/login\"}}");
+                });
+        assertThat(keys(next.adaptedTo(lacksKey, true))).contains("token", "url");
+
+        var generated =
+                firstRun(run -> {
+                    run.output = "Secret login not found";
+                    run.put("Secret", "login", "{}");
+                    run.status("{phase: Failed}");
+                });
+        assertThat(given.adaptedTo(generated, true)).isEqualTo(given);
+        assertThat(given.adaptedTo(firstRun(run -> run.status("{phase: Failed}")), true))
+                .isEqualTo(given);
+    }
+
+    private static List<String> keys(Surroundings surroundings) {
+        assertThat(surroundings.manifests().setup()).hasSize(1);
+        return List.copyOf(
+                surroundings
+                        .manifests()
+                        .setup()
+                        .getFirst()
+                        .object()
+                        .path("stringData")
+                        .propertyNames());
+    }
+
     @Test
     void theOnlySampleIsKeptIfItIsStuck() {
         var first = firstRun(run -> run.status("{phase: Failed}"));
@@ -161,6 +236,7 @@ class SurroundingsTest {
         "PodsNotReady, never",
         "UpdateAvailable, never",
         "NoError, never",
+        "NonDegraded, never",
         "Progressing, never"
     })
     void aConditionIsJudgedByItsWords(String type, String stuckIf) {

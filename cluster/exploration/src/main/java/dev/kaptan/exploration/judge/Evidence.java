@@ -230,7 +230,7 @@ public final class Evidence {
         }
     }
 
-    /** The run has ended with the work, so the operator is then observed anew, and for longer. */
+    /** The run has ended with the work, so the operator is then observed again, and for longer. */
     private void addCompletion(RunResult run) {
         awaitedCompletions.add(run.scenario());
         var pause = run.trace().longestPause();

@@ -190,7 +190,7 @@ public record OperatorManifests(
                                         && !versionOf(sample).path("storage").asBoolean(false));
     }
 
-    /** Returns a copy with further CRDs and objects of the setup, none of which it has. */
+    /** Returns a copy with further CRDs, and with further or replaced objects of the setup. */
     public OperatorManifests adding(List<Manifest> objects) {
         var byKind =
                 objects.stream()
@@ -199,7 +199,9 @@ public record OperatorManifests(
                 namespace,
                 Stream.concat(crds.stream(), byKind.getOrDefault(true, List.of()).stream())
                         .toList(),
-                Stream.concat(setup.stream(), byKind.getOrDefault(false, List.of()).stream())
+                Stream.concat(
+                                setup.stream().filter(each -> each.among(objects) == null),
+                                byKind.getOrDefault(false, List.of()).stream())
                         .toList(),
                 samples,
                 sequence,

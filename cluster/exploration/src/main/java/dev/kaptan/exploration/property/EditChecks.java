@@ -9,6 +9,8 @@ import dev.kaptan.exploration.judge.Step;
 import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.timeline.ObjectFields;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,9 +96,12 @@ final class EditChecks {
         }
         var defaulted = defaultedField(scenarios, problem);
         if (defaulted.isPresent()) {
-            return new Outcome.Noted(
-                    "%s, the sample itself has other defaults: %s"
-                            .formatted(when, defaulted.get()));
+            problem = despiteDefaults(scenarios, problem);
+            if (problem == null) {
+                return new Outcome.Noted(
+                        "%s, the sample itself has other defaults: %s"
+                                .formatted(when, defaulted.get()));
+            }
         }
         var refusal =
                 SampleStatus.refusal(
@@ -116,12 +121,13 @@ final class EditChecks {
 
     /** A webhook or the operator fills in what a sample lacks, and a later edit keeps that. */
     private static Optional<String> defaultedField(Scenarios scenarios, Problem problem) {
+        if (!(problem.run().scenario().step() instanceof Step.Apply apply)) {
+            return Optional.empty();
+        }
         var given =
-                problem.run().scenario().step() instanceof Step.Apply apply
-                        ? apply.to().stream()
-                                .flatMap(each -> ObjectFields.of(each.object()).keySet().stream())
-                                .toList()
-                        : List.<String>of();
+                apply.to().stream()
+                        .flatMap(each -> ObjectFields.of(each.object()).keySet().stream())
+                        .toList();
         return problem.differences().stream()
                 .filter(each ->
                         each instanceof Difference.Field field
@@ -130,6 +136,22 @@ final class EditChecks {
                                 && !given.contains(field.path()))
                 .map(Difference::location)
                 .findFirst();
+    }
+
+    /**
+     * Compares the state with that of new samples that have the same defaults. Returns null if they
+     * are alike, or if no such samples can be created.
+     */
+    private static @Nullable Problem despiteDefaults(Scenarios scenarios, Problem problem) {
+        var judge = scenarios.judge;
+        var run = problem.run();
+        var model =
+                scenarios.createdAsStored(((Step.Apply) run.scenario().step()).to(), run.state());
+        if (judge.observed(model).failure() != null) {
+            return null;
+        }
+        var rest = judge.check(run.scenario(), History.like(judge, model));
+        return rest == null || defaultedField(scenarios, rest).isPresent() ? null : rest;
     }
 
     /** Any other field may well have no effect on objects, or only together with another. */

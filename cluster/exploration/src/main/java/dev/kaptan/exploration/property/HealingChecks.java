@@ -83,11 +83,7 @@ final class HealingChecks {
                                         && !(each instanceof Difference.Field field
                                                 && field.path().matches("(status|metadata)\\..*")));
         // Until a deletion ends, the old object would pass for the new one.
-        Goal goal =
-                state ->
-                        restored.unmetBy(
-                                state.filter(each ->
-                                        !each.fields().containsKey("metadata.deletionTimestamp")));
+        Goal goal = state -> restored.unmetBy(state.filter(each -> !Scenarios.isTerminating(each)));
         var problem = scenarios.judge.check(scenarios.main.then("damage", damage), goal);
         var what =
                 damage.object()

@@ -38,7 +38,7 @@ final class SampleStatus {
                         + " success|synced|healthy|resolved|valid|accepted|installed|deployed|provisioned)");
 
     private static final Pattern BAD_IF_TRUE =
-            Pattern.compile("(?!not? ).*\\b(degraded|failed|failure|error|stalled)");
+            Pattern.compile("(?!no[nt]? ).*\\b(degraded|failed|failure|error|stalled)");
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[\\W_]+");
     private static final Pattern PHASE =

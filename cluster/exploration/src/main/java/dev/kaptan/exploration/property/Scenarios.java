@@ -7,14 +7,19 @@ import dev.kaptan.exploration.judge.Problem;
 import dev.kaptan.exploration.judge.RunResult;
 import dev.kaptan.exploration.judge.Scenario;
 import dev.kaptan.exploration.judge.Step;
+import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.ObjectState;
+import dev.kaptan.observation.timeline.ObjectFields;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
+
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -136,7 +141,7 @@ final class Scenarios {
         return judge.evidence().variation().differences(FinalState.EMPTY, left);
     }
 
-    private static boolean isTerminating(ObjectState object) {
+    static boolean isTerminating(ObjectState object) {
         return object.fields().containsKey("metadata.deletionTimestamp");
     }
 
@@ -180,6 +185,23 @@ final class Scenarios {
     /** Returns the scenario that creates the edited samples at once. */
     Scenario created(Edit edit) {
         return start.then("create-edited", new Step.Apply(List.of(), edit.step().to()));
+    }
+
+    /** Returns the scenario that creates samples with the specs that they have in a state. */
+    Scenario createdAsStored(List<Manifest> samples, FinalState state) {
+        var specs = new HashMap<String, JsonNode>();
+        state.objects().forEach(each -> specs.put(each.name(), each.object().get("spec")));
+        var stored =
+                samples.stream()
+                        .map(each ->
+                                each.with(object -> {
+                                    var spec = specs.get(ObjectFields.describe(object));
+                                    if (spec != null) {
+                                        object.set("spec", spec);
+                                    }
+                                }))
+                        .toList();
+        return start.then("create-as-stored", new Step.Apply(List.of(), stored));
     }
 
     /** Returns the scenario that an edit follows. */
