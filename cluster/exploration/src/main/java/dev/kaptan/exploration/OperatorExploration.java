@@ -124,6 +124,12 @@ public record OperatorExploration(
                     var results = results(pool, checker);
                     var notes = checker.notes(finished);
                     addUnfinished(notes, pool, interrupted.getAsBoolean());
+                    if (lacksFaults(results)) {
+                        PropertyChecker.note(
+                                notes,
+                                PropertyRules.NOT_CHECKED,
+                                PropertyRules.NO_COMMON_WRITE.reason());
+                    }
                     testbeds.limitations()
                             .forEach(each -> PropertyChecker.note(notes, "This host", each));
                     surroundings
@@ -183,14 +189,20 @@ public record OperatorExploration(
 
     /**
      * The properties without runs of their own pass even if nothing has run, so they count only
-     * alone.
+     * alone. Nothing counts if the faults could not be planned.
      */
     private boolean hasChecked(List<CheckResult> results) {
         boolean alone = selection.properties().stream().noneMatch(Property::hasOwnRuns);
+        return !lacksFaults(results)
+                && results.stream()
+                        .anyMatch(each ->
+                                (alone || each.property().hasOwnRuns())
+                                        && !(each.outcome() instanceof Outcome.Skipped));
+    }
+
+    private static boolean lacksFaults(List<CheckResult> results) {
         return results.stream()
-                .anyMatch(each ->
-                        (alone || each.property().hasOwnRuns())
-                                && !(each.outcome() instanceof Outcome.Skipped));
+                .anyMatch(each -> each.outcome().equals(PropertyRules.NO_COMMON_WRITE));
     }
 
     private static FirstRun firstRun(PropertyChecker checker, BooleanSupplier isStopped) {

@@ -3,12 +3,16 @@ package dev.kaptan.exploration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.exploration.judge.RunPlan;
+import dev.kaptan.exploration.property.PropertyRules;
+import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.Finding;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Asks the judge about what modeled operators may well do on purpose. */
@@ -75,5 +79,20 @@ class ByDesignTest {
         assertThat(checker.firstRun().problems()).hasSize(problems);
         assertThat(Finding.of(results)).isEmpty();
         assertThat(runs.count(RunPlan.Purpose.AWAIT_COMPLETION)).isEqualTo(1);
+    }
+
+    @Test
+    void runsWithoutACommonWriteSayThatNoFaultWasTried() {
+        var checker =
+                new SeededRuns(
+                                run -> {
+                                    run.put("Service", "a", "{}");
+                                    run.writes = List.of("in-namespace-" + run.number);
+                                })
+                        .checker("survives-faults");
+
+        assertThat(SeededRuns.explore(checker))
+                .map(CheckResult::outcome)
+                .contains(PropertyRules.NO_COMMON_WRITE);
     }
 }

@@ -42,7 +42,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Makes up the history of each planned run from a model of an operator, without a cluster or a
@@ -110,6 +109,9 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
         RunPlan plan;
         String step;
         String output = "";
+
+        /** The writes at which the run has a fault to offer. */
+        List<String> writes = List.of("a", "b");
 
         int size() {
             return objects.get("Cache/a").at("/spec/size").asInt();
@@ -252,7 +254,7 @@ final class SeededRuns implements Function<RunPlan, RunResult> {
         run.fault();
         var points =
                 run.step.matches("create|edit")
-                        ? Stream.of("a", "b")
+                        ? run.writes.stream()
                                 .map(each ->
                                         new Fault(
                                                 FaultType.RESTART_AFTER,

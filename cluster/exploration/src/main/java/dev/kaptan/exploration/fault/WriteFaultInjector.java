@@ -165,7 +165,10 @@ public final class WriteFaultInjector implements RequestInterceptor {
         var added = timeline.since(namesPosition);
         namesPosition += added.size();
         names.add(added);
-        var namespace = request.info().insideNamespace() ? request.info().namespace() : "default";
+        var namespace =
+                request.info().insideNamespace()
+                        ? names.stable(request.info().namespace())
+                        : "default";
         var name = names.stable(request.name());
         return List.of(
                 request.info().verb(),

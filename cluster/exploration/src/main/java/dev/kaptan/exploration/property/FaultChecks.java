@@ -44,15 +44,33 @@ final class FaultChecks {
                                 .filter(fault -> !fault.equals(Fault.OLDER_STATE))
                                 .forEach(fault ->
                                         injections.add(new Injection(scenario, fault, scenario))));
-        return injections.stream()
-                .sorted(Comparator.comparing(each -> each.fault().type()))
-                .map(each ->
-                        check(
-                                Property.SURVIVES_FAULTS,
-                                each,
-                                "",
-                                now -> now.judge.like(each.scenario())))
-                .toList();
+        var checks =
+                injections.stream()
+                        .sorted(Comparator.comparing(each -> each.fault().type()))
+                        .map(each ->
+                                check(
+                                        Property.SURVIVES_FAULTS,
+                                        each,
+                                        "",
+                                        now -> now.judge.like(each.scenario())));
+        var main = scenarios.main;
+        return step.test(main.name())
+                        && hasWrite(scenarios.firstRun.trace().points())
+                        && !hasWrite(scenarios.judge.faults(main))
+                ? Stream.concat(
+                                Stream.of(
+                                        new Check(
+                                                Property.SURVIVES_FAULTS,
+                                                main.name(),
+                                                "",
+                                                now -> PropertyRules.NO_COMMON_WRITE)),
+                                checks)
+                        .toList()
+                : checks.toList();
+    }
+
+    static boolean hasWrite(List<Fault> points) {
+        return points.stream().anyMatch(each -> !each.equals(Fault.OLDER_STATE));
     }
 
     /** The older state is one that the user has taken back or replaced: a deletion, or an edit. */

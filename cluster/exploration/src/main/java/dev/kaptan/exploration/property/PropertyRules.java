@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.property;
 
-import dev.kaptan.exploration.fault.Fault;
 import dev.kaptan.exploration.judge.Judge;
 import dev.kaptan.helpers.time.GoDuration;
 
@@ -17,16 +16,19 @@ public record PropertyRules(Subject subject) {
     public static final Outcome STUCK =
             new Outcome.Skipped("the operator did not get through its work");
 
+    /** Stands for the checks with a fault, if there is no write at which one can be planned. */
+    public static final Outcome.Skipped NO_COMMON_WRITE =
+            new Outcome.Skipped(
+                    "faults, because two runs have no write in common; give what a test creates"
+                        + " fixed names");
+
     public FirstRun firstRun(Judge judge) {
         var scenarios = new Scenarios(judge, subject);
         var runs =
                 subject.hasTest
                         ? List.of(judge.reference(scenarios.start), scenarios.firstRun)
                         : List.of(scenarios.firstRun);
-        boolean wrote =
-                runs.stream()
-                        .flatMap(each -> each.trace().points().stream())
-                        .anyMatch(each -> !each.equals(Fault.OLDER_STATE));
+        boolean wrote = runs.stream().anyMatch(each -> FaultChecks.hasWrite(each.trace().points()));
         return new FirstRun(
                 scenarios.firstRun,
                 wrote,

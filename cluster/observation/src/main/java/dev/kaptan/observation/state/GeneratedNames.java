@@ -14,6 +14,10 @@ import java.util.regex.Pattern;
 /** The names with a random part in a run. Thread-safe. */
 public final class GeneratedNames {
 
+    /** kuttl and Chainsaw make up a namespace for each test case. */
+    private static final Pattern TEST_NAMESPACE =
+            Pattern.compile("(kuttl|chainsaw)(-[a-z0-9]+){2,3}");
+
     private final Variation variation;
 
     /** The masked form of each name. A name that contains another one is replaced first. */
@@ -52,17 +56,20 @@ public final class GeneratedNames {
             if (entry instanceof TimelineEntry.Write write
                     && write.isCreation()
                     && !FinalStateReader.isCrd(write)) {
-                madeUp |= add(write.object().path("metadata"));
+                madeUp |= add(write.object());
             }
         }
         return madeUp;
     }
 
     /** StatefulSet Pods have a generateName too, but their names end in an ordinal. */
-    private boolean add(JsonNode metadata) {
-        var prefix = Json.text(metadata, "generateName");
-        var name = Json.text(metadata, "name");
-        if (!prefix.isEmpty() && !name.matches(Pattern.quote(prefix) + "\\d{1,4}")) {
+    private boolean add(JsonNode object) {
+        var prefix = Json.text(object, "metadata", "generateName");
+        var name = Json.text(object, "metadata", "name");
+        var ofTest = TEST_NAMESPACE.matcher(name);
+        if (ofTest.matches() && Json.text(object, "kind").equals("Namespace")) {
+            masked.put(name, ofTest.group(1) + "-*");
+        } else if (!prefix.isEmpty() && !name.matches(Pattern.quote(prefix) + "\\d{1,4}")) {
             masked.put(name, prefix + "*");
         } else if (!variation.withoutRandomParts(name).equals(name)) {
             masked.put(name, variation.withoutRandomParts(name));

@@ -203,4 +203,19 @@ class FinalStateTest {
                                 : List.of());
         assertThat(variation.differences(replaced, run(created))).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kuttl-test-calm-otter, kuttl-",
+        "kuttl-calm-otter-x7k2, kuttl-",
+        "chainsaw-calm-otter, chainsaw-",
+        "kuttl-system, kuttl-system",
+        "team-calm-otter, team-calm-otter"
+    })
+    void theNamespaceThatATestToolMakesUpHasOneNameInAllRuns(String namespace, String stable) {
+        var names = new GeneratedNames(variation);
+        names.add(List.of(write("user", "Namespace", namespace, null, "")));
+
+        assertThat(names.stable(namespace + "-cache")).isEqualTo(stable + "-cache");
+    }
 }
