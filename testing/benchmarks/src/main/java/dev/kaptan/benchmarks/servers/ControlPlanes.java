@@ -74,7 +74,7 @@ final class ControlPlanes implements AutoCloseable {
             @Nullable String user)
             throws IOException {
         sides = options.selection.sides();
-        if (sides.contains(Side.KUBERNETES)) {
+        if (sides.contains(Side.KUBERNETES) || sides.contains(Side.SERVICES)) {
             options.requirePrograms();
         }
         directory = Files.createTempDirectory("kaptan-benchmark");
@@ -86,17 +86,30 @@ final class ControlPlanes implements AutoCloseable {
             var data = directory.resolve(side.name().toLowerCase(Locale.ROOT));
             int port = options.port + all.size() * PORTS_PER_SERVER;
             all.add(
-                    side == Side.KUBERNETES
-                            ? new ControlPlane(
-                                    withNode.apply(upstream(options, certificates, data, port)),
-                                    issuer.kubeconfig())
-                            : kaptan(
-                                    user == null
-                                            ? options.selection.command(side)
-                                            : commandOf(user, options.selection.command(side)),
-                                    data,
-                                    port,
-                                    engine));
+                    switch (side) {
+                        case KUBERNETES ->
+                                new ControlPlane(
+                                        withNode.apply(
+                                                new UpstreamControlPlane(
+                                                        upstream(options, certificates, data, port),
+                                                        options.kubernetes,
+                                                        certificates)),
+                                        issuer.kubeconfig());
+                        case SERVICES ->
+                                new ControlPlane(
+                                        new SeparateServices(
+                                                upstream(options, certificates, data, port),
+                                                certificates),
+                                        issuer.kubeconfig());
+                        case JVM, NATIVE, BASELINE ->
+                                kaptan(
+                                        user == null
+                                                ? options.selection.command(side)
+                                                : commandOf(user, options.selection.command(side)),
+                                        data,
+                                        port,
+                                        engine);
+                    });
         }
         Runtime.getRuntime().addShutdownHook(onInterrupt);
     }
@@ -131,16 +144,14 @@ final class ControlPlanes implements AutoCloseable {
                                 ShellQuoting.quote(command.toAbsolutePath().toString())));
     }
 
-    private static UpstreamControlPlane upstream(
+    private static UpstreamServer upstream(
             ControlPlaneOptions options, Path certificates, Path data, int port) {
-        var api =
-                new UpstreamServer(
-                        options.kubernetes.resolve("kube-apiserver"),
-                        options.etcd,
-                        certificates,
-                        data,
-                        port);
-        return new UpstreamControlPlane(api, options.kubernetes, certificates);
+        return new UpstreamServer(
+                options.kubernetes.resolve("kube-apiserver"),
+                options.etcd,
+                certificates,
+                data,
+                port);
     }
 
     static ControlPlane kaptan(Path script, Path data, int port, String engine) {

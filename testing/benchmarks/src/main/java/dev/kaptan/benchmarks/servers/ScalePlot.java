@@ -84,6 +84,7 @@ record ScalePlot(List<Integer> pods, List<Panel> panels) {
             case JVM -> "#0072b2";
             case NATIVE -> "#009e73";
             case BASELINE -> "#999999";
+            case SERVICES -> "#cc79a7";
             case KUBERNETES -> "#d55e00";
         };
     }

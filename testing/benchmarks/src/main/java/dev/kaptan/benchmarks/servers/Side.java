@@ -5,6 +5,7 @@ enum Side {
     JVM("Kaptan"),
     NATIVE("Kaptan, native"),
     BASELINE("Kaptan, baseline"),
+    SERVICES("Kaptan, services on etcd"),
     KUBERNETES("Kubernetes");
 
     private final String title;

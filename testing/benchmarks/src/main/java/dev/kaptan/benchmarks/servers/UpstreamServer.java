@@ -42,6 +42,12 @@ final class UpstreamServer implements ServerUnderTest {
 
     @Override
     public ApiServerEndpoint start() throws IOException, InterruptedException {
+        launch(apiServer, apiServerOptions(certificates, startEtcd(), "127.0.0.1", port));
+        return awaitReady();
+    }
+
+    /** Returns its URL. */
+    String startEtcd() throws IOException {
         Files.createDirectories(directory);
         String store = "http://127.0.0.1:" + (port + 1);
         String peer = "http://127.0.0.1:" + (port + 2);
@@ -53,7 +59,10 @@ final class UpstreamServer implements ServerUnderTest {
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer);
-        launch(apiServer, apiServerOptions(certificates, store, "127.0.0.1", port));
+        return store;
+    }
+
+    ApiServerEndpoint awaitReady() throws IOException, InterruptedException {
         var endpoint = ApiServerEndpoint.of(port, certificates.resolve("kubeconfig"));
         endpoint.await("/readyz");
         endpoint.await("/api/v1/namespaces/default");
@@ -79,6 +88,10 @@ final class UpstreamServer implements ServerUnderTest {
         };
     }
 
+    int port() {
+        return port;
+    }
+
     Path directory() {
         return directory;
     }
@@ -88,7 +101,11 @@ final class UpstreamServer implements ServerUnderTest {
         var args = new ArrayList<>(List.of(program.toString()));
         args.addAll(List.of(options));
         var log = directory.resolve(program.getFileName() + ".log").toFile();
-        running.add(new ProcessBuilder(args).redirectErrorStream(true).redirectOutput(log).start());
+        running.add(
+                new ProcessBuilder(args)
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
+                        .start());
     }
 
     @Override
