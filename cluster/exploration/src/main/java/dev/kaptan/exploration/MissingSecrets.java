@@ -1,6 +1,5 @@
 package dev.kaptan.exploration;
 
-import java.util.Locale;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.manifest.Manifest;
 import dev.kaptan.exploration.property.FirstRun;
@@ -11,13 +10,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Makes up the Secrets that a sample names, and that its operator or its Pods have not found. */
 final class MissingSecrets {
-    private static final Pattern REFERENCE = Pattern.compile("(?i).*(secret|credentials?)(key)?(name|ref)?");
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?i).*(secret|credentials?)(key)?(name|ref)?");
     private static final Pattern KEY = Pattern.compile("key|.*Key");
     private static final Pattern NOT_FOUND =
             Pattern.compile("(?i)not ?found|not exist|missing|n't find|not find");
@@ -40,7 +41,7 @@ final class MissingSecrets {
                                                         .findValuesAsString("message")
                                                         .stream()))
                         .filter(NOT_FOUND.asPredicate())
-.filter(line -> line.toLowerCase(Locale.ROOT).contains("secret"))
+                        .filter(line -> line.toLowerCase(Locale.ROOT).contains("secret"))
                         .toList();
         var secrets = new LinkedHashMap<List<String>, ObjectNode>();
         for (var sample : samples) {

@@ -146,7 +146,8 @@ class SurroundingsTest {
     @ValueSource(
             strings = {
                 "{secretName: login, tokenKey: token}",
-                "{db: {passwordSecretRef: {name: login, key: token}}}", "{credentialsRef: {name: login, namespace: default, key: token}}",
+                "{db: {passwordSecretRef: {name: login, key: token}}}",
+                "{credentialsRef: {name: login, namespace: default, key: token}}",
                 "{env: [{valueFrom: {secretKeyRef: {name: login, key: token}}}]}",
                 "{auth: {existingSecret: login, key: token}, tlsSecret: log}"
             })

@@ -85,17 +85,19 @@ public final class Settling {
                 suspended || sample.has(Signal.CLIENT_REQUESTS) || !sample.entries().isEmpty();
         var now = sample.time();
         var activeAt = active ? now : last.active;
-        // A client that computes in silence may be short of CPU. One that retries is not silent.
-        boolean progress =
-                suspended
-                        || seen.size() > writes.size()
-                        || (sample.has(Signal.CLIENT_COMPUTES)
-                                && !now.isBefore(activeAt.plus(limits.quietPeriod)));
+        boolean progress = suspended || seen.size() > writes.size();
+        // A client that computes in silence may be short of CPU, so that time does not count. It is
+        // no progress, or renewing a Lease would restart the timeout.
+        var uncounted =
+                sample.has(Signal.CLIENT_COMPUTES)
+                                && !now.isBefore(activeAt.plus(limits.quietPeriod))
+                        ? Duration.between(latest.time(), now)
+                        : Duration.ZERO;
         var times =
                 new Times(
                         activeAt,
                         suspended || sample.has(Signal.STATE_CHANGED) ? now : last.changed,
-                        progress ? now : last.progress,
+                        progress ? now : last.progress.plus(uncounted),
                         progress
                                 ? longer(last.pause, Duration.between(last.progress, now))
                                 : last.pause);

@@ -15,6 +15,7 @@ import dev.kaptan.observation.timeline.TimelineEntry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
@@ -90,12 +91,22 @@ class SettlingTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SUSPENDED", "CLIENT_COMPUTES"})
-    void theTimeoutBeginsWhenTheClientCanAct(Signal signal) {
+    @CsvSource({"SUSPENDED, 40000", "CLIENT_COMPUTES, 39900"})
+    void theTimeoutBeginsWhenTheClientCanAct(Signal signal, int end) {
         assertThat(
                         end(millis ->
                                 millis <= 30_000 ? Set.of(GOAL_UNMET, signal) : Set.of(GOAL_UNMET)))
-                .isEqualTo("STALLED at 40000");
+                .isEqualTo("STALLED at " + end);
+    }
+
+    @Test
+    void briefWorkInTheBackgroundDoesNotRestartTheTimeout() {
+        assertThat(
+                        end(millis ->
+                                millis % 2_000 == 0
+                                        ? Set.of(GOAL_UNMET, CLIENT_COMPUTES)
+                                        : Set.of(GOAL_UNMET)))
+                .isEqualTo("STALLED at 10500");
     }
 
     @Test
