@@ -95,4 +95,23 @@ class ByDesignTest {
                 .map(CheckResult::outcome)
                 .contains(PropertyRules.NO_COMMON_WRITE);
     }
+
+    @ParameterizedTest
+    @CsvSource({"imagePullPolicy, Noted", "image, Failed"})
+    void aContainerMayKeepTheDefaultPullPolicyOfItsEarlierTag(String field, String outcome) {
+        var checker =
+                new SeededRuns(
+                                run -> {
+                                    if (!run.has("Pod", "a")) {
+                                        run.put(
+                                                "Pod",
+                                                "a",
+                                                "{spec: {containers: [{name: a, %s: v%d}]}}"
+                                                        .formatted(field, run.size()));
+                                    }
+                                })
+                        .checker("level-triggered");
+
+        assertThat(SeededRuns.explore(checker).getFirst().outcome().toString()).startsWith(outcome);
+    }
 }

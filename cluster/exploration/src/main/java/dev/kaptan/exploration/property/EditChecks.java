@@ -94,6 +94,11 @@ final class EditChecks {
                             "%s, only a hash differs, which may include the generation: %s"
                                     .formatted(when, hashes.getFirst().location()));
         }
+        if (History.isOfPullPolicy(problem)) {
+            return new Outcome.Noted(
+                    "%s, a container keeps the default imagePullPolicy of its earlier tag"
+                            .formatted(when));
+        }
         var defaulted = defaultedField(scenarios, problem);
         if (defaulted.isPresent()) {
             problem = despiteDefaults(scenarios, problem);

@@ -3,11 +3,14 @@ package dev.kaptan.exploration.property;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.judge.Goal;
 import dev.kaptan.exploration.judge.Judge;
+import dev.kaptan.exploration.judge.Problem;
 import dev.kaptan.exploration.judge.Scenario;
+import dev.kaptan.exploration.judge.Step;
 import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.state.ObjectState;
 
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a correct operator may keep of the way by which a state was reached. */
 final class History {
@@ -19,6 +22,8 @@ final class History {
 
     private static final Pattern CHANGE_MARK =
             Pattern.compile("\"((\\w+[:-])?\\p{XDigit}{8,}|<time>|<uid>)\"");
+
+    private static final Pattern PULL_POLICY = Pattern.compile("(?i)pull_?policy");
 
     private History() {}
 
@@ -57,6 +62,20 @@ final class History {
             case "Pod" -> Json.text(object.object(), "status", "phase").matches("Succeeded|Failed");
             default -> false;
         };
+    }
+
+    /**
+     * The API server defaults the policy by the tag only once, as with {@code kubectl set image}.
+     */
+    static boolean isOfPullPolicy(Problem problem) {
+        return !problem.differences().isEmpty()
+                && problem.run().scenario().step() instanceof Step.Apply apply
+                && Stream.concat(apply.from().stream(), apply.to().stream())
+                        .noneMatch(each -> PULL_POLICY.matcher(each.object().toString()).find())
+                && problem.differences().stream()
+                        .allMatch(each ->
+                                each instanceof Difference.Field field
+                                        && field.path().endsWith("].imagePullPolicy"));
     }
 
     /** A status may have conditions and details that a new object has never needed. */
