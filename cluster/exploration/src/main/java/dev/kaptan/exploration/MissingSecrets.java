@@ -79,7 +79,8 @@ final class MissingSecrets {
      */
     private record Reference(String name, JsonNode fields) {
         Stream<String> keys() {
-            return fields.propertyStream()
+            return Stream.concat(Stream.of(fields), fields.path("items").valueStream())
+                    .flatMap(JsonNode::propertyStream)
                     .filter(each ->
                             KEY.matcher(each.getKey()).matches() && each.getValue().isString())
                     .map(each -> each.getValue().asString())

@@ -146,6 +146,7 @@ class SurroundingsTest {
     @ValueSource(
             strings = {
                 "{secretName: login, tokenKey: token}",
+                "{volumes: [{secret: {secretName: login, items: [{key: token}]}}]}",
                 "{db: {passwordSecretRef: {name: login, key: token}}}",
                 "{credentialsRef: {name: login, namespace: default, key: token}}",
                 "{env: [{valueFrom: {secretKeyRef: {name: login, key: token}}}]}",
