@@ -29,11 +29,16 @@ final class HeapOptions {
                     "-XX:MinHeapFreeRatio=20",
                     "-XX:MaxHeapFreeRatio=50",
                     "-XX:InitiatingHeapOccupancyPercent=70",
-                    // G1 scales this goal down for a heap far below its limit, and doubles a heap
+                    // G1 scales this goal down for a heap far below its limit, and expands a heap
                     // that misses it. The pauses of one mixed collection must not be enough.
                     "-XX:GCTimeRatio=1",
+                    // It then grows in steps of some megabytes. A JDK may put this option in either
+                    // group.
+                    "-XX:+UnlockExperimentalVMOptions",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:G1ExpandByPercentOfAvailable=2",
                     // G1 would give 60% of the heap to new objects, and all of it becomes resident.
-                    "-XX:MaxNewSize=192m",
+                    "-XX:MaxNewSize=128m",
                     // The Pods of one workload repeat most of their strings.
                     "-XX:+UseStringDeduplication",
                     "-XX:G1HeapRegionSize=2m");
