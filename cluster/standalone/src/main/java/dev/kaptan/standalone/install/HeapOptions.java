@@ -32,8 +32,7 @@ final class HeapOptions {
                     // G1 scales this goal down for a heap far below its limit, and expands a heap
                     // that misses it. The pauses of one mixed collection must not be enough.
                     "-XX:GCTimeRatio=1",
-                    // It then grows in steps of some megabytes. A JDK may put this option in either
-                    // group.
+                    // Small steps, rather than doubling. JDKs may differ in what unlocks this.
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:G1ExpandByPercentOfAvailable=2",
