@@ -20,7 +20,7 @@ public record PropertyRules(Subject subject) {
     public static final Outcome.Skipped NO_COMMON_WRITE =
             new Outcome.Skipped(
                     "faults, because two runs have no write in common; give what a test creates"
-                        + " fixed names");
+                            + " fixed names");
 
     public FirstRun firstRun(Judge judge) {
         var scenarios = new Scenarios(judge, subject);
