@@ -34,7 +34,8 @@ class DocumentedCommandsTest {
         assertThat(commands)
                 .isNotEmpty()
                 .allSatisfy(command ->
-                        assertThatCode(() -> parse(command.split(" +")))
+                        assertThatCode(() ->
+                                        parse(command.replaceAll("'[^']*'", "quoted").split(" +")))
                                 .as(command)
                                 .doesNotThrowAnyException());
     }
