@@ -14,10 +14,15 @@ import java.util.stream.Stream;
  */
 record BuildInputFingerprint(Path file, String inputs) {
 
-    static BuildInputFingerprint of(Path file, Path... declarations) throws IOException {
+    /**
+     * @param output is left out, with the class path entry that contains it
+     */
+    static BuildInputFingerprint of(Path file, Path output, Path... declarations)
+            throws IOException {
         Stream<Path> libraries =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(Path::of);
+                        .map(Path::of)
+                        .filter(entry -> !output.startsWith(entry));
         List<Path> roots = Stream.concat(Stream.of(declarations), libraries).toList();
         var lines = new StringBuilder();
         for (Path root : roots) {

@@ -35,8 +35,9 @@ public final class KindIndexCompiler {
         Path protobuf = Path.of(args[1]);
         Path output = Path.of(args[2]);
         BuildInputFingerprint inputs =
-                BuildInputFingerprint.of(Path.of(args[3]), declarations, protobuf);
+                BuildInputFingerprint.of(Path.of(args[3]), output, declarations, protobuf);
         if (!inputs.isCurrent() || !Files.exists(output.resolve("kinds.json"))) {
+            Files.deleteIfExists(inputs.file()); // an interrupted run must be repeated
             compile(declarations, protobuf, output);
             inputs.write();
         }

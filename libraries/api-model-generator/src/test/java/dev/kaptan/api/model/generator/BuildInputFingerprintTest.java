@@ -13,21 +13,33 @@ class BuildInputFingerprintTest {
 
     @TempDir Path folder;
 
+    /** Maven puts the directory of the output on the generator's class path. */
+    @Test
+    void theOutputIsNoInput() throws IOException {
+        var classes = Path.of("target/test-classes").toAbsolutePath();
+        var record = folder.resolve("record");
+        assertThat(BuildInputFingerprint.of(record, folder).inputs()).contains(classes.toString());
+        assertThat(BuildInputFingerprint.of(record, classes.resolve("index")).inputs())
+                .contains("KindIndexCompiler.class")
+                .doesNotContain(classes.toString());
+    }
+
     @Test
     void isCurrentUntilADeclarationChanges() throws IOException {
         Path declarations = Files.createDirectory(folder.resolve("kinds"));
         Files.writeString(declarations.resolve("a.yaml"), "a");
         Path record = folder.resolve("record");
-        assertThat(BuildInputFingerprint.of(record, declarations).isCurrent()).isFalse();
+        Path output = folder.resolve("index");
+        assertThat(BuildInputFingerprint.of(record, output, declarations).isCurrent()).isFalse();
 
-        BuildInputFingerprint.of(record, declarations).write();
-        assertThat(BuildInputFingerprint.of(record, declarations).isCurrent()).isTrue();
+        BuildInputFingerprint.of(record, output, declarations).write();
+        assertThat(BuildInputFingerprint.of(record, output, declarations).isCurrent()).isTrue();
 
         Files.writeString(declarations.resolve("a.yaml"), "ab");
-        assertThat(BuildInputFingerprint.of(record, declarations).isCurrent()).isFalse();
+        assertThat(BuildInputFingerprint.of(record, output, declarations).isCurrent()).isFalse();
 
-        BuildInputFingerprint.of(record, declarations).write();
+        BuildInputFingerprint.of(record, output, declarations).write();
         Files.delete(declarations.resolve("a.yaml"));
-        assertThat(BuildInputFingerprint.of(record, declarations).isCurrent()).isFalse();
+        assertThat(BuildInputFingerprint.of(record, output, declarations).isCurrent()).isFalse();
     }
 }
