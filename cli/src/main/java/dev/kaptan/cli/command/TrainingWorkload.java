@@ -131,7 +131,8 @@ record TrainingWorkload(KubernetesClient client) {
                                         PodScript.NONE,
                                         clock,
                                         DelayScheduler.over(timers)))) {
-            nodes.register(_ -> List.of());
+            nodes.register(_ ->
+                    SimulatedNodes.podCidrs(SimulatedNodes.podRange(1), ClusterIpFamily.IPV4, 1));
             nodes.runPods();
             informers.start();
             deployAndDelete();
