@@ -15,7 +15,7 @@
   <properties>
     <!-- RSA key generation is three times as fast with both JIT tiers. -->
     <!-- Services that start concurrently would each initialize logging; the CLI disables that too. -->
-    <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
+    <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
   </properties>
 
   <dependencies>
@@ -99,10 +99,14 @@
       <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
-    <!-- Puts the staged jars into the distribution, and marks it as complete for ./kaptan. -->
+    <!-- Marks the distribution as complete for ./kaptan. A source that changed after the build started is newer than the marker. -->
     <profile>
       <id>launcher</id>
       <activation>
@@ -117,17 +121,17 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>update-distribution</id>
+                <id>mark-as-built</id>
                 <phase>package</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${project.basedir}/../tools/update-distribution</executable>
+                  <executable>touch</executable>
                   <arguments>
-                    <argument>${project.build.directory}</argument>
-                    <argument>${project.build.finalName}.jar</argument>
+                    <argument>-d</argument>
                     <argument>${maven.build.timestamp}</argument>
+                    <argument>${project.build.directory}/kaptan/built</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -145,10 +149,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-test-support</artifactId>
-        </dependency>
         <!-- The handler chain's contract runs on every preset. -->
         <dependency>
           <groupId>dev.kaptan</groupId>
@@ -194,7 +194,7 @@
 
   <build>
     <plugins>
-      <!-- Earlier builds may have left other jars. -->
+      <!-- Earlier builds may have left other jars. A running cluster keeps the files that it has opened. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -209,7 +209,12 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/staged</directory>
+                  <directory>${project.build.directory}/kaptan</directory>
+                  <includes>
+                    <include>built</include>
+                    <include>lib/*</include>
+                    <include>postgresql/*</include>
+                  </includes>
                 </fileset>
               </filesets>
             </configuration>
@@ -228,7 +233,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/staged/lib</outputDirectory>
+              <outputDirectory>${project.build.directory}/kaptan/lib</outputDirectory>
               <includeScope>runtime</includeScope>
             </configuration>
           </execution>
@@ -239,7 +244,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/staged/postgresql</outputDirectory>
+              <outputDirectory>${project.build.directory}/kaptan/postgresql</outputDirectory>
               <includeScope>provided</includeScope>
             </configuration>
           </execution>
@@ -281,6 +286,7 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
+          <outputDirectory>${project.build.directory}/kaptan/lib</outputDirectory>
         </configuration>
       </plugin>
       <plugin>

@@ -39,6 +39,16 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <!-- Tests run against the real API server. -->
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-http</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -51,16 +61,6 @@
         </property>
       </activation>
       <dependencies>
-        <!-- Tests run against the real API server. -->
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-api-http</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-test-support</artifactId>
-        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-client</artifactId>

@@ -16,7 +16,7 @@
   <properties>
     <!-- RSA key generation is three times as fast with both JIT tiers. -->
     <!-- Services that start concurrently would each initialize logging; the CLI disables that too. -->
-    <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
+    <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
   </properties>
 
   <dependencies>
@@ -72,6 +72,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-cluster-store</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -84,10 +88,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-test-support</artifactId>
-        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-api-engine</artifactId>

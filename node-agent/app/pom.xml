@@ -45,6 +45,16 @@
       <artifactId>kaptan-csi-api</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Tests run against the real API server. -->
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-http</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -57,16 +67,6 @@
         </property>
       </activation>
       <dependencies>
-        <!-- Tests run against the real API server. -->
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-api-http</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-test-support</artifactId>
-        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-csi-api</artifactId>

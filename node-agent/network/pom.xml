@@ -50,6 +50,10 @@
       <artifactId>commons-codec</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-client</artifactId>
       <scope>test</scope>
@@ -65,21 +69,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>with-tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-test-support</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -27,6 +27,10 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -39,10 +43,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-test-support</artifactId>
-        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-state-service</artifactId>

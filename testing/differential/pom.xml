@@ -16,6 +16,7 @@
   <properties>
     <!-- -Dkaptan.rewrite=golden rewrites the recordings and the generated files. -->
     <kaptan.rewrite>none</kaptan.rewrite>
+    <kaptan.runs-after>kaptan-cli</kaptan.runs-after>
   </properties>
 
   <dependencies>
@@ -50,11 +51,11 @@
   <profiles>
     <!-- Only for the build order: LiveNodeTest starts the CLI's distribution. -->
     <profile>
-      <id>nightly</id>
+      <id>integration</id>
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-cli</artifactId>
+          <artifactId>${kaptan.runs-after}</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
@@ -66,6 +67,13 @@
           </exclusions>
         </dependency>
       </dependencies>
+    </profile>
+    <!-- The core part leaves that test out, so it need not wait for the CLI's tests. -->
+    <profile>
+      <id>core</id>
+      <properties>
+        <kaptan.runs-after>kaptan-test-support</kaptan.runs-after>
+      </properties>
     </profile>
     <!-- The gateway fixture; absent when tests are skipped. -->
     <profile>

@@ -48,7 +48,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.self="override">
-            <arg>-J-Dkaptan.build=${maven.build.timestamp}</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
             <arg>-Xlint:none</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>

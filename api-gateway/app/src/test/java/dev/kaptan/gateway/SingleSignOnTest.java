@@ -225,7 +225,8 @@ class SingleSignOnTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("integration")
+    @Tag("extended")
     void aBrowserSignsInRenewsItsTokenAndSignsOut() throws Exception {
         assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
         HeadlessBrowser.uninterrupted(() -> {

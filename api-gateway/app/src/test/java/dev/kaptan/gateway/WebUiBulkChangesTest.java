@@ -12,7 +12,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Tests bulk changes and node draining through the web UI. */
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class WebUiBulkChangesTest {
 
     private static final String SETTINGS = "/api/v1/namespaces/default/configmaps";

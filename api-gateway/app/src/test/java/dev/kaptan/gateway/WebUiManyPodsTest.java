@@ -20,7 +20,8 @@ import java.time.Duration;
  * -Dkaptan.page.openings=N} also times N page loads, and {@code -Dkaptan.page.pods=N} sets the
  * number of Pods.
  */
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class WebUiManyPodsTest {
 
     private static final int PODS = Integer.getInteger("kaptan.page.pods", 120);

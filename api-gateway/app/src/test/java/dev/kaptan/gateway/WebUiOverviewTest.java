@@ -16,7 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class WebUiOverviewTest {
 
     private static final String SUMMARY =

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class WebUiTerminalTest {
 
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";

@@ -7,9 +7,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.join.NodeRoles;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
@@ -61,7 +59,7 @@ final class ClusterRunner implements AutoCloseable {
         if (removal.nodes().isEmpty() || drain(removal)) {
             removal.removeFromHost();
             var options = removal.options();
-            process = newProcess(options);
+            process = new ClusterProcess(options);
             process.run((pki, readiness) -> {
                 try (var admin = openAdminClient()) {
                     var removed = announced ? "" : removal.finish(admin);
@@ -69,13 +67,6 @@ final class ClusterRunner implements AutoCloseable {
                 }
             });
         }
-    }
-
-    private static ClusterProcess newProcess(ClusterOptions options) {
-        return new ClusterProcess(
-                options,
-                StatusQuery.handlers(
-                        new ClusterHandle(Installation.current(), options.dataDirectory())));
     }
 
     /**
@@ -86,7 +77,7 @@ final class ClusterRunner implements AutoCloseable {
      */
     private boolean drain(SurplusNodeRemover removal) throws IOException, InterruptedException {
         var drained = new AtomicBoolean();
-        var draining = newProcess(removal.optionsBeforeRemoval());
+        var draining = new ClusterProcess(removal.optionsBeforeRemoval());
         process = draining;
         draining.run((pki, readiness) -> {
             try (var admin = openAdminClient()) {

@@ -138,7 +138,7 @@ public final class KaptanCommand implements Runnable {
                     List.of(
                             RunAgentServiceCommand.class,
                             AotTrainingCommand.class,
-                            CreateCacheCommand.class));
+                            CreateAotCacheCommand.class));
         }
         return commands;
     }

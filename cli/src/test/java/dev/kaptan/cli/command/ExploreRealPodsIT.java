@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Explores an operator that is done only once it has reached its Pod by a name of the cluster's
  * DNS.
  */
-@Tag("nightly")
+@Tag("extended")
 class ExploreRealPodsIT {
 
     private static final Path PROJECT =

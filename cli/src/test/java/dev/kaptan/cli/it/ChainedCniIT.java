@@ -17,7 +17,8 @@ import java.time.Duration;
 /** A Pod installs CNI plugins in the way of a service mesh's node agent, or of a Pod network. */
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
-@Tag("nightly")
+@Tag("robustness")
+@Tag("executable")
 class ChainedCniIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -32,7 +32,8 @@ import java.time.Duration;
  * Uses the CLI as an unprivileged user whose Docker context names an engine in a simulated VM. The
  * tests after the tutorial share one cluster.
  */
-@Tag("nightly")
+@Tag("robustness")
+@Tag("executable")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DockerDesktopIT {
 

@@ -3,7 +3,7 @@ package dev.kaptan.cli.it;
 import org.junit.jupiter.api.Tag;
 
 @NeedsEngine
-@Tag("nightly")
+@Tag("extended")
 class RecoveryIT extends RecoveryScenario {
 
     RecoveryIT() {

@@ -141,7 +141,7 @@ class SeparateNodesIT {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("robustness")
     void theNodesSurviveKillsAndChangesOfTheirNetwork() throws IOException {
         try (var host = new SimulatedHost("laptop", "192.0.2.1", scratch.resolve("laptop"));
                 var network = new SimulatedRouter()) {

@@ -2,7 +2,6 @@ package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.build.SourceTree;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,6 @@ package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.build.SourceTree;
-
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -54,7 +52,6 @@ class PortabilityTest {
         }
         assertThat(programs)
                 .filteredOn(program -> !program.startsWith("${jdk.bin}"))
-                .isNotEmpty()
-                .allMatch(script -> script.contains("/../tools/"));
+                .containsExactly("touch");
     }
 }

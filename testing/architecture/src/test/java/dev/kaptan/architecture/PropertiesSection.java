@@ -1,7 +1,5 @@
 package dev.kaptan.architecture;
 
-import dev.kaptan.build.SourceTree;
-
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;

@@ -21,7 +21,6 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
                     "kaptan-standalone",
                     "kaptan-cli-",
                     "kaptan-linux",
-                    "kaptan-container-runtime",
                     "kaptan-cluster",
                     "kaptan-api-model",
                     "kaptan-helpers",
@@ -72,15 +71,9 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
     public List<String> cluster(List<String> properties) throws IOException {
         // The cluster's process starts the agents of further nodes from the same installation.
         var options = new ArrayList<>(properties);
-        options.addAll(installationProperties());
+        options.add("-Dkaptan.home=" + installation.home());
+        options.add("-Dkaptan.checkout=" + Objects.toString(installation.checkout(), ""));
         return withAotCache(options, MAIN_CLASS);
-    }
-
-    /** Returns the options from which a JVM gets {@link Installation#current}. */
-    List<String> installationProperties() {
-        return List.of(
-                "-Dkaptan.home=" + installation.home(),
-                "-Dkaptan.checkout=" + Objects.toString(installation.checkout(), ""));
     }
 
     @Override
@@ -98,7 +91,7 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
 
     private List<String> withAotCache(List<String> options, String mainClass) throws IOException {
         var cache = new AotCache(installation);
-        if (!cache.validate()) {
+        if (!cache.isCurrent()) {
             return command(options, classPath(Stream.of("*")), mainClass);
         }
         return command(

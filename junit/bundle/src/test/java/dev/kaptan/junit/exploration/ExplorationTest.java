@@ -147,7 +147,7 @@ class ExplorationTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("extended")
     void anOutcomeThatVariesIsReportedUnlessTheFieldIsIgnored() {
         var runs = new AtomicInteger();
         var exploration =
@@ -163,7 +163,7 @@ class ExplorationTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("extended")
     void anOperatorThatNeverSettlesIsShownWithItsWrites() {
         var counter = new AtomicInteger();
         var exploration =
@@ -184,7 +184,7 @@ class ExplorationTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("extended")
     void aWriteThatTheFirstRunMissedGetsItsFaults() {
         var runs = new AtomicInteger();
         var exploration =

@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-@Tag("nightly")
+@Tag("robustness")
 class SeededBugsTest {
 
     @ParameterizedTest

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * Puts each of nginx's own variables into each annotation that takes variables, and compares the
  * result with that of the directive which ingress-nginx makes of the annotation.
  */
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class AnnotationComparisonTest {
 
     private static final String PATH = "/(shop|blog)/(.*)";

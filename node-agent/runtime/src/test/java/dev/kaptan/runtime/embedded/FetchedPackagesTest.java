@@ -19,7 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests network tools and engine updates with the real apt and a mirror on loopback. */
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class FetchedPackagesTest {
 
     /** With an epoch and a plus sign, which file names encode differently. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
-@Tag("nightly")
+@Tag("robustness")
 class FiveMembersTest {
 
     @TempDir private Path directory;

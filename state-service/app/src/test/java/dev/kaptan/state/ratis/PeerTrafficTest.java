@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Tests the peer traffic counters. */
-@Tag("nightly")
+@Tag("robustness")
 class PeerTrafficTest {
 
     private static final int ENTRIES = 30;

@@ -29,7 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs all cases on both servers. */
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class LiveCrdTest {
 
     private static final int REPEATS = 5;

@@ -32,7 +32,7 @@ class GeneratedCasesTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("robustness")
     void allHaveUpstreamsResults() throws Exception {
         var seen = new HashSet<>();
         compare(

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * Compares the node of {@code kaptan up}, on each engine, with what the kubelet did in each
  * scenario. Its periodic syncs are off, so a change that the agent misses is a difference.
  */
-@Tag("nightly")
+@Tag("integration")
+@Tag("extended")
 class LiveNodeTest {
     /** On a busy host, a delay may fall into another class. */
     private static final int ATTEMPTS = Integer.getInteger("kaptan.node.attempts", 3);

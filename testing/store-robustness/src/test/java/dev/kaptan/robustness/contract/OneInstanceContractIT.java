@@ -2,7 +2,7 @@ package dev.kaptan.robustness.contract;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("nightly")
+@Tag("robustness")
 class OneInstanceContractIT extends PostgresContract {
 
     OneInstanceContractIT() {

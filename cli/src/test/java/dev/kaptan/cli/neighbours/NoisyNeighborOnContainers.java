@@ -2,13 +2,14 @@ package dev.kaptan.cli.neighbours;
 
 import dev.kaptan.cli.it.NeedsEngine;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the noisy neighbor scenario on real containers, with ten times as many noisy clients. */
+/**
+ * Runs the noisy neighbor scenario on real containers, with ten times as many noisy clients. Runs
+ * only when selected by name.
+ */
 @NeedsEngine
-@Tag("nightly")
-class NoisyNeighborOnContainersIT extends NoisyNeighborScenario {
+class NoisyNeighborOnContainers extends NoisyNeighborScenario {
 
     @Override
     MultiTenantCluster start() {

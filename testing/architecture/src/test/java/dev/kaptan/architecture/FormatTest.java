@@ -1,8 +1,6 @@
-package dev.kaptan.build;
+package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.googlejavaformat.java.Formatter;
 import com.google.googlejavaformat.java.FormatterException;
@@ -11,18 +9,17 @@ import com.google.googlejavaformat.java.JavaFormatterOptions;
 import com.google.googlejavaformat.java.RemoveUnusedImports;
 import com.google.googlejavaformat.java.StringWrapper;
 
+import dev.kaptan.service.Sha256;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Set;
-import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Spotless would run the formatter in Maven's own JVM, which may be too old to parse Java 25. */
 class FormatTest {
 
     private static final JavaFormatterOptions.Style STYLE = JavaFormatterOptions.Style.AOSP;
@@ -42,25 +39,24 @@ class FormatTest {
                 Files.exists(FORMATTED)
                         ? Set.copyOf(Files.readAllLines(FORMATTED))
                         : Set.<String>of();
-        var formatted = new HashSet<>(known);
-        // An edited file is the likeliest to fail, and one failure is enough.
+        var formatted = ConcurrentHashMap.<String>newKeySet();
         var unformatted =
-                SourceTree.javaFiles().stream()
-                        .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
-                        .filter(file -> !isFormatted(file, rewrite, formatted))
+                SourceTree.javaFiles().parallelStream()
+                        .filter(file -> !isFormatted(file, rewrite, known, formatted))
                         .map(SourceTree.ROOT::relativize)
-                        .findFirst();
+                        .toList();
         Files.write(FORMATTED, formatted);
         assertThat(unformatted)
-                .as("rewrite with: mvn -pl testing/build test -Dkaptan.rewrite=format")
+                .as("rewrite with: mvn -pl testing/architecture test -Dkaptan.rewrite=format")
                 .isEmpty();
     }
 
-    private static boolean isFormatted(Path file, boolean rewrite, Set<String> hashes) {
+    private static boolean isFormatted(
+            Path file, boolean rewrite, Set<String> known, Set<String> hashes) {
         try {
             var source = Files.readString(file);
-            var hash = UUID.nameUUIDFromBytes(source.getBytes(UTF_8)).toString();
-            var formatted = hashes.contains(hash) ? source : formatted(file, source);
+            var hash = Sha256.hex(source);
+            var formatted = known.contains(hash) ? source : formatted(file, source);
             if (formatted.equals(source)) {
                 hashes.add(hash);
             } else if (rewrite) {
