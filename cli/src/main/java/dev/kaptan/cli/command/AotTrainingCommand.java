@@ -1,27 +1,39 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.install.StartupCache;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.platform.ExternalPrograms;
+import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.process.ClusterProcess;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.standalone.supervisor.RestartHistory;
 import dev.kaptan.state.client.StoreWarmup;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Performs the training run for the JDK's ahead-of-time cache (JEP 514): starts a temporary cluster
- * or only its store, runs a workload and stops it. It never connects to a container engine.
+ * Loads the classes that a {@link StartupCache} should have, by running a typical workload. It
+ * never connects to a container engine.
  */
 @Command(name = "train", hidden = true)
 public final class AotTrainingCommand implements Callable<Integer> {
@@ -38,9 +50,46 @@ public final class AotTrainingCommand implements Callable<Integer> {
     @Option(names = "--store", description = "Run only the store")
     private boolean storeOnly;
 
+    @Option(names = "--training-dir", description = "Directory for temporary files")
+    private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Parameters(arity = "0..1")
+    private StartupCache cache = StartupCache.CLUSTER;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var directory = Files.createTempDirectory("kaptan-train");
+        var directory = Files.createTempDirectory(parent, "kaptan");
+        try {
+            return switch (cache) {
+                case COMMANDS -> runCommands(directory);
+                case CLUSTER -> runCluster(directory);
+                case REHEARSAL -> rehearse(directory);
+            };
+        } finally {
+            FileTrees.delete(directory);
+        }
+    }
+
+    private static int runCommands(Path directory) throws IOException, InterruptedException {
+        var parser = KaptanCommand.parser();
+        parser.parseArgs("status", "--data-dir", directory.toString());
+        new StatusCommand().print(new ClusterHandle(Installation.current(), directory));
+        Platform.current().createPrivateFiles().close(); // calls the C library
+        return parser.execute("up", "--help") | parser.execute("version");
+    }
+
+    /** Uses Helm or else kubectl, because a user of {@code rehearse} needs only one of them. */
+    private static int rehearse(Path chart) throws IOException {
+        var templates = Files.createDirectory(chart.resolve("templates"));
+        DurableFiles.write(
+                chart.resolve("Chart.yaml"), "{apiVersion: v2, name: app, version: 1.0.0}");
+        DurableFiles.write(templates.resolve("app.yaml"), TrainingWorkload.application(1));
+        var version = (ExternalPrograms.isInstalled("helm") ? chart : templates).toString();
+        return KaptanCommand.parser().execute("rehearse", version, version);
+    }
+
+    private int runCluster(Path directory) throws IOException, InterruptedException {
+        Platform.current().startLoopback();
         var engine = new NodeEngine.Docker("unix://" + directory + "/no-engine");
         try {
             var options =
@@ -53,10 +102,9 @@ public final class AotTrainingCommand implements Callable<Integer> {
                             engine,
                             SERVICES,
                             null);
-            var process =
-                    new ClusterProcess(
-                            ListenPortChecker.withRandomFreePorts(
-                                    options, ThreadLocalRandom.current()));
+            var onFreePorts =
+                    ListenPortChecker.withRandomFreePorts(options, ThreadLocalRandom.current());
+            var process = new ClusterProcess(onFreePorts);
             if (storeOnly) {
                 process.runStore(store -> {
                     StoreWarmup.run(store, CALLS);
@@ -67,13 +115,16 @@ public final class AotTrainingCommand implements Callable<Integer> {
                     try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
                         new TrainingWorkload(client).run();
                     }
+                    Files.createDirectories(new DataDirectoryLayout(directory).run());
+                    new StoreEndpointsFile(directory).write(onFreePorts.store(pki));
+                    System.out.println(
+                            StatusReport.of(directory, RestartHistory.NONE, null).table());
                     process.stop();
                 });
             }
             return 0;
         } finally {
             new LeftoverServiceRulesCleaner(directory, SERVICES.ranges()).remove(engine);
-            FileTrees.delete(directory);
         }
     }
 }

@@ -7,7 +7,9 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.join.NodeRoles;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
@@ -59,7 +61,7 @@ final class ClusterRunner implements AutoCloseable {
         if (removal.nodes().isEmpty() || drain(removal)) {
             removal.removeFromHost();
             var options = removal.options();
-            process = new ClusterProcess(options);
+            process = newProcess(options);
             process.run((pki, readiness) -> {
                 try (var admin = openAdminClient()) {
                     var removed = announced ? "" : removal.finish(admin);
@@ -67,6 +69,13 @@ final class ClusterRunner implements AutoCloseable {
                 }
             });
         }
+    }
+
+    private static ClusterProcess newProcess(ClusterOptions options) {
+        return new ClusterProcess(
+                options,
+                StatusQuery.handlers(
+                        new ClusterHandle(Installation.current(), options.dataDirectory())));
     }
 
     /**
@@ -77,7 +86,7 @@ final class ClusterRunner implements AutoCloseable {
      */
     private boolean drain(SurplusNodeRemover removal) throws IOException, InterruptedException {
         var drained = new AtomicBoolean();
-        var draining = new ClusterProcess(removal.optionsBeforeRemoval());
+        var draining = newProcess(removal.optionsBeforeRemoval());
         process = draining;
         draining.run((pki, readiness) -> {
             try (var admin = openAdminClient()) {

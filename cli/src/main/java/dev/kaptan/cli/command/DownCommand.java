@@ -8,6 +8,7 @@ import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.install.CacheTrainer;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
@@ -51,6 +52,7 @@ final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
+        new CacheTrainer(cluster.installation()).stopBackground();
         boolean stopped = new ClusterStopper(cluster).stop(System.out::println);
         if (!keepPods) {
             stopPods(cluster); // also those of a cluster that has crashed

@@ -138,7 +138,7 @@ public final class KaptanCommand implements Runnable {
                     List.of(
                             RunAgentServiceCommand.class,
                             AotTrainingCommand.class,
-                            CreateAotCacheCommand.class));
+                            CreateCacheCommand.class));
         }
         return commands;
     }

@@ -9,6 +9,9 @@ import dev.kaptan.rehearsal.UpgradeRehearsal;
 import dev.kaptan.rehearsal.report.RehearsalRenderer;
 import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.ToolSettings;
+import dev.kaptan.standalone.install.CacheTrainer;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.install.StartupCache;
 
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +185,10 @@ final class RehearseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (var _ = new ExitDelay(CLEANUP_TIMEOUT, Thread.currentThread()::interrupt)) {
-            return rehearse();
+            int code = rehearse();
+            new CacheTrainer(Installation.current())
+                    .startInBackground(List.of(StartupCache.REHEARSAL));
+            return code;
         } catch (InterruptedException stopped) {
             return 1;
         }

@@ -15,6 +15,7 @@ import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.install.CacheTrainer;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
@@ -61,6 +62,7 @@ public final class ResetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
+        new CacheTrainer(cluster.installation()).stopBackground();
         var dataDirectory = cluster.directory();
         if (!force) {
             // Remove the local store member before stopping it, because the quorum may need its

@@ -70,7 +70,7 @@ final class RestartCommand implements Callable<Integer> {
         }
         var role = cluster.isJoinedNode() ? ClusterProcessRole.NODE : ClusterProcessRole.CLUSTER;
         var launcher = new ClusterLauncher(cluster, System.out);
-        launcher.prepare(role); // while the cluster still serves
+        launcher.prepare(); // while the cluster still serves
         try (var permit = new RestartPermit(cluster, System.out::println)) {
             if (!force) {
                 permit.acquire();

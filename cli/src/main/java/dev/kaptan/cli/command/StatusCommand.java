@@ -1,7 +1,6 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.output.MemberTable;
-import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
@@ -48,12 +47,12 @@ final class StatusCommand implements Callable<Integer> {
     @Mixin private StoreOptions store = new StoreOptions();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         return store.hasEndpoints() ? printStore() : print(store.cluster());
     }
 
     /** Prints the status of a cluster and returns the exit code. */
-    int print(ClusterHandle cluster) throws IOException {
+    int print(ClusterHandle cluster) throws IOException, InterruptedException {
         var state = cluster.state();
         if (format == OutputFormat.TABLE) {
             System.out.println(headline(cluster, state));
@@ -62,8 +61,8 @@ final class StatusCommand implements Callable<Integer> {
             return printWithoutApi(cluster, state);
         }
         cluster.require(cluster.layout().kubeconfig());
-        var report = StatusReport.of(cluster.directory(), state.restarts(), state.process());
-        print(report, report.table());
+        var report = StatusQuery.run(cluster, format);
+        report.text().lines().forEach(System.out::println);
         return report.healthy() ? 0 : 1;
     }
 

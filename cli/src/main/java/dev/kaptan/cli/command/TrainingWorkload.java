@@ -56,6 +56,11 @@ record TrainingWorkload(KubernetesClient client) {
             {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"a":"b"}}
             """;
 
+    /** Returns the manifest of a Deployment with a Service and a Secret. */
+    static String application(int replicas) {
+        return APPLICATION.formatted(replicas);
+    }
+
     /**
      * A request without a response only ends the run, because a partial cache is still useful.
      * Requests time out where an image is built for an emulated architecture.
@@ -143,9 +148,7 @@ record TrainingWorkload(KubernetesClient client) {
 
     private void deployAndDelete() throws InterruptedException {
         var unused =
-                client.resourceList(APPLICATION.formatted(REPLICAS))
-                        .inNamespace(NAMESPACE)
-                        .serverSideApply();
+                client.resourceList(application(REPLICAS)).inNamespace(NAMESPACE).serverSideApply();
         var pods = client.pods().inNamespace(NAMESPACE);
         await(
                 "the Pods",

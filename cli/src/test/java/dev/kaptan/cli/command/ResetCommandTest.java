@@ -90,6 +90,8 @@ class ResetCommandTest {
     }
 
     private static int run(String... command) throws Exception {
-        return new ProcessBuilder(command).inheritIO().start().waitFor();
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getInputStream().transferTo(System.out);
+        return process.waitFor();
     }
 }

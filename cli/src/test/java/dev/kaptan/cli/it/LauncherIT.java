@@ -3,11 +3,9 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.testing.ExternalCommand;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,16 +22,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** Tests the commands that need no running cluster, through {@code ./kaptan}. */
 class LauncherIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
-    private static final String TRAINS = "Preparing a fast start";
 
     /** The real build, for the commands that the launcher delegates to Java. */
     static final Map<String, String> BUILT =
@@ -44,73 +38,6 @@ class LauncherIT {
                     "yes");
 
     @TempDir private Path directory;
-
-    /**
-     * Creates a build whose CLI works and whose cluster fails at once, because Spring is missing.
-     */
-    private Path brokenBuild() throws IOException {
-        var build = Path.of(BUILT.get("KAPTAN_DIST"));
-        var dist = Files.createDirectories(directory.resolve("dist/lib")).getParent();
-        Files.copy(
-                build.resolve("bin/kaptan"),
-                Files.createDirectory(dist.resolve("bin")).resolve("kaptan"));
-        for (var jar : DataDirectoryLayout.children(build.resolve("lib"))) {
-            if (!jar.startsWith("spring-") && !jar.startsWith("kubernetes-")) {
-                Files.copy(build.resolve("lib").resolve(jar), dist.resolve("lib").resolve(jar));
-            }
-        }
-        return dist;
-    }
-
-    private String up() {
-        return up("data");
-    }
-
-    private String up(String data) {
-        return ExternalCommand.of(
-                        "./kaptan", "up", "--data-dir", directory.resolve(data).toString())
-                .in(LaunchedCluster.ROOT)
-                .with(
-                        Map.of(
-                                "KAPTAN_DIST",
-                                directory.resolve("dist").toString(),
-                                "KAPTAN_NO_AOT",
-                                "")) // overrides the caller's setting
-                .run(TIMEOUT)
-                .all();
-    }
-
-    /** As on a host where the training run takes longer than the cache is worth. */
-    @Test
-    @Tag("extended")
-    void aFailedAotCacheIsAttemptedOncePerBuild() throws Exception {
-        var library = brokenBuild().resolve("lib/new.jar");
-        assertThat(up())
-                .contains(TRAINS, "The cache was not created")
-                .contains("kaptan: the cluster did not start");
-        assertThat(up())
-                .doesNotContain(TRAINS, "cache")
-                .contains("kaptan: the cluster did not start");
-        Thread.sleep(10);
-        Files.createFile(library);
-        assertThat(up()).contains(TRAINS);
-    }
-
-    @Test
-    @Tag("extended")
-    void clustersThatStartConcurrentlyBuildOneCache() throws Exception {
-        brokenBuild();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var starts =
-                    Stream.of("a", "b", "c", "d")
-                            .map(data -> CompletableFuture.supplyAsync(() -> up(data), threads))
-                            .toList();
-            assertThat(starts.stream().map(CompletableFuture::join))
-                    .allMatch(args -> args.contains("kaptan: the cluster did not start"))
-                    .filteredOn(args -> args.contains(TRAINS))
-                    .hasSize(1);
-        }
-    }
 
     private static ExternalCommand.Result launcher(
             Map<String, String> environment, String... args) {
@@ -132,7 +59,7 @@ class LauncherIT {
             Files.writeString(program, "#!/bin/sh\nlocale charmap\n");
             Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         }
-        brokenBuild();
+
         var started =
                 launcher(
                         Map.of(
@@ -141,7 +68,7 @@ class LauncherIT {
                                 "JAVA_HOME",
                                 directory.resolve("jdk").toString(),
                                 "KAPTAN_DIST",
-                                directory.resolve("dist").toString(),
+                                BUILT.get("KAPTAN_DIST"),
                                 "KAPTAN_NO_AOT",
                                 "yes"),
                         "up",

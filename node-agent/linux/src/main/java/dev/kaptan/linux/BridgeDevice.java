@@ -137,7 +137,7 @@ public final class BridgeDevice {
     }
 
     /** Brings up the loopback interface of the calling thread's network namespace. */
-    static boolean startLoopback() {
+    public static boolean startLoopback() {
         return withInterface(
                 "lo", (request, kernel) -> kernel.call(SIOCGIFFLAGS) && kernel.call(up(request)));
     }

@@ -5,17 +5,14 @@ import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * The JVM's cache of loaded and linked classes (JEP 483, JEP 514), which halves a cluster's startup
@@ -23,23 +20,16 @@ import java.util.stream.Stream;
  */
 public record AotCache(Installation installation) {
 
-    /** The exit codes of a JVM after SIGINT and SIGTERM. */
-    private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
-
     private static final long TRAINING_HEAP_BYTES = 512L << 20;
 
-    private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(10);
+    private static final int BUFFER_BYTES = 1 << 18;
 
     private Path file() {
-        return installation.cacheDirectory().resolve("kaptan.aot");
+        return StartupCache.CLUSTER.file(installation);
     }
 
-    /**
-     * Returns the file that records a failure to create the cache, so that later starts do not
-     * retry.
-     */
-    private Path failureMarker() {
-        return installation.cacheDirectory().resolve("no-aot");
+    private Path checksumFile() {
+        return installation.cacheDirectory().resolve("kaptan.aot.crc");
     }
 
     /**
@@ -55,9 +45,40 @@ public record AotCache(Installation installation) {
         return "@" + classPathFile();
     }
 
-    /** Returns whether the cache exists and belongs to this build. */
-    boolean isCurrent() throws IOException {
-        return Files.exists(classPathFile()) && isCurrent(file());
+    /**
+     * Returns whether the cache belongs to this build and is intact. Deletes a damaged one, which
+     * could crash the JVM, so that it is created again.
+     */
+    boolean validate() throws IOException {
+        if (!StartupCache.CLUSTER.isCurrent(installation)) {
+            return false;
+        }
+        try {
+            if (checksum(file()).equals(Files.readString(checksumFile()))) {
+                return true;
+            }
+        } catch (IOException unreadable) {
+            // The same as damaged.
+        }
+        var unused = file().toFile().delete(); // fails in a read-only directory
+        return false;
+    }
+
+    void recordChecksum(Path cache) throws IOException {
+        DurableFiles.write(checksumFile(), checksum(cache));
+    }
+
+    /** The JVM's own check would make the whole file resident in the cluster's process. */
+    private String checksum(Path cache) throws IOException {
+        var checksum = new CRC32C();
+        checksum.update(Files.readAllBytes(classPathFile()));
+        var buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        try (var channel = FileChannel.open(cache)) {
+            while (channel.read(buffer.clear()) >= 0) {
+                checksum.update(buffer.flip());
+            }
+        }
+        return Long.toHexString(checksum.getValue());
     }
 
     /** Returns the JVM options that load the cache. */
@@ -81,12 +102,14 @@ public record AotCache(Installation installation) {
         if (installation.executable() != null) {
             return;
         }
-        if (!isCurrent()) {
+        if (!validate()) {
             diagnosis.note(
                     "clusters start more slowly, without the AOT cache: "
-                            + (isCurrent(failureMarker())
-                                    ? "its creation failed, see " + log()
-                                    : "a start creates it, unless KAPTAN_NO_AOT is set"));
+                            + (StartupCache.CLUSTER.hasFailedRecently(installation)
+                                    ? "its creation failed, see "
+                                            + StartupCache.CLUSTER.log(installation)
+                                    : "a start creates it in the background, unless CI or"
+                                            + " KAPTAN_NO_AOT is set"));
             return;
         }
         var command = new ArrayList<>(installation.commandLines().cluster(List.of()));
@@ -104,76 +127,8 @@ public record AotCache(Installation installation) {
         }
     }
 
-    private Path log() {
-        return installation.cacheDirectory().resolve("train.log");
-    }
-
-    /**
-     * Returns whether the cache must still be created; false for the native executable, after a
-     * failed attempt or with {@code KAPTAN_NO_AOT}.
-     */
-    public boolean isMissing() throws IOException {
-        return installation.executable() == null
-                && System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
-                && !isCurrent()
-                && !isCurrent(failureMarker());
-    }
-
-    /**
-     * Returns whether the file is newer than the JVM and the jars. Also checks the jar directory,
-     * because unpacking an archive preserves the jars' timestamps.
-     */
-    private boolean isCurrent(Path file) throws IOException {
-        long written = file.toFile().lastModified();
-        return written > 0
-                && Stream.concat(
-                                Stream.of(
-                                        installation.lib(), installation.commandLines().program()),
-                                DataDirectoryLayout.children(installation.lib()).stream()
-                                        .map(installation.lib()::resolve))
-                        .allMatch(input -> input.toFile().lastModified() <= written);
-    }
-
-    /**
-     * Creates the cache if it is missing. Concurrent callers wait for the first one. A failure is
-     * only reported to {@code progress}.
-     */
-    public void create(Consumer<String> progress) throws InterruptedException {
-        try {
-            if (isMissing()) {
-                trainOnce(progress);
-            }
-        } catch (IOException e) {
-            progress.accept("  The cache was not created (" + e + "): starts are slower");
-        }
-    }
-
-    private void trainOnce(Consumer<String> progress) throws IOException, InterruptedException {
-        var directory = Files.createDirectories(installation.cacheDirectory());
-        try (var lock =
-                FileChannel.open(
-                        directory.resolve("aot.lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE)) {
-            if (lock.tryLock() == null) {
-                progress.accept("Waiting for another start of this build");
-                lock.lock();
-            }
-            if (isMissing()) {
-                progress.accept("Preparing a fast start (once per build)");
-                train(directory, progress);
-            }
-        }
-    }
-
-    /**
-     * Runs a temporary cluster to write the cache, and moves the file into place once it is
-     * complete.
-     */
-    private void train(Path directory, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        var partial = directory.resolve("kaptan.new.aot");
-        Files.deleteIfExists(partial);
+    /** Saves the class path, and returns the training run's command line up to its main class. */
+    List<String> prepareTraining(String output) throws IOException {
         var commandLines = new JvmCommandLineBuilder(installation);
         var jars =
                 DataDirectoryLayout.children(installation.lib()).stream()
@@ -185,33 +140,11 @@ public record AotCache(Installation installation) {
         var command =
                 new ArrayList<>(
                         commandLines.command(
-                                trainingOptions(partial),
+                                trainingOptions(output),
                                 classPathArgument(),
                                 CommandLineBuilder.MAIN_CLASS));
         command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
-        command.add("train");
-        var training =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log().toFile())
-                        .start();
-        if (!training.waitFor(TRAINING_TIMEOUT)) {
-            training.descendants().forEach(ProcessHandle::destroyForcibly);
-            training.destroyForcibly();
-        }
-        int code = training.waitFor();
-        if (code == 0 && Files.exists(partial)) {
-            DurableFiles.publish(partial, file());
-            return;
-        }
-        Files.deleteIfExists(partial);
-        if (!INTERRUPTED.contains(code)) {
-            DurableFiles.write(failureMarker(), "");
-            progress.accept(
-                    "  The cache was not created (see "
-                            + log()
-                            + "): starts are slower until the next build");
-        }
+        return command;
     }
 
     /**
@@ -220,7 +153,7 @@ public record AotCache(Installation installation) {
      * without C2. Every start compiles all methods that the training compiled, so higher thresholds
      * leave out those that run only a few hundred times.
      */
-    private static List<String> trainingOptions(Path output) {
+    private static List<String> trainingOptions(String output) {
         return List.of(
                 "-XX:TieredStopAtLevel=2",
                 "-XX:CompileThresholdScaling=5",

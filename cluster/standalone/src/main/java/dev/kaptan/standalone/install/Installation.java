@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
@@ -124,12 +123,13 @@ public record Installation(Path home, @Nullable Path checkout, @Nullable Path ex
                 .toList();
     }
 
-    /** Returns a writable cache directory for this installation. It may not exist yet. */
+    /**
+     * Returns the cache directory of this installation, which may not exist yet. The start script
+     * derives the same path.
+     */
     public Path cacheDirectory() {
         return checkout != null && Files.isWritable(home)
                 ? home
-                : UserDirectories.cache()
-                        .resolve("kaptan")
-                        .resolve(HexFormat.of().toHexDigits(home.hashCode()));
+                : UserDirectories.cache().resolve("kaptan/installations" + home);
     }
 }

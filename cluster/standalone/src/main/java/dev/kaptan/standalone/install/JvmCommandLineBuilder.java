@@ -21,6 +21,7 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
                     "kaptan-standalone",
                     "kaptan-cli-",
                     "kaptan-linux",
+                    "kaptan-container-runtime",
                     "kaptan-cluster",
                     "kaptan-api-model",
                     "kaptan-helpers",
@@ -71,9 +72,15 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
     public List<String> cluster(List<String> properties) throws IOException {
         // The cluster's process starts the agents of further nodes from the same installation.
         var options = new ArrayList<>(properties);
-        options.add("-Dkaptan.home=" + installation.home());
-        options.add("-Dkaptan.checkout=" + Objects.toString(installation.checkout(), ""));
+        options.addAll(installationProperties());
         return withAotCache(options, MAIN_CLASS);
+    }
+
+    /** Returns the options from which a JVM gets {@link Installation#current}. */
+    List<String> installationProperties() {
+        return List.of(
+                "-Dkaptan.home=" + installation.home(),
+                "-Dkaptan.checkout=" + Objects.toString(installation.checkout(), ""));
     }
 
     @Override
@@ -91,7 +98,7 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
 
     private List<String> withAotCache(List<String> options, String mainClass) throws IOException {
         var cache = new AotCache(installation);
-        if (!cache.isCurrent()) {
+        if (!cache.validate()) {
             return command(options, classPath(Stream.of("*")), mainClass);
         }
         return command(

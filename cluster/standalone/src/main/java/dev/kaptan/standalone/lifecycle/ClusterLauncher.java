@@ -7,8 +7,9 @@ import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.DiskReserve;
-import dev.kaptan.standalone.install.AotCache;
+import dev.kaptan.standalone.install.CacheTrainer;
 import dev.kaptan.standalone.install.CommandLineBuilder;
+import dev.kaptan.standalone.install.StartupCache;
 import dev.kaptan.standalone.process.ClusterReadiness;
 import dev.kaptan.standalone.startup.InterruptNotice;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
@@ -58,7 +59,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      */
     public int runInForeground(ClusterProcessRole role, List<String> flags)
             throws IOException, InterruptedException {
-        prepare(role);
+        prepare();
         return new SupervisorMain(
                         cluster.directory(), role.command(), flags, clusterCommand(List.of()), true)
                 .run();
@@ -72,7 +73,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      */
     public SupervisorClient.Ready start(ClusterProcessRole role, List<String> flags)
             throws IOException, InterruptedException {
-        prepare(role);
+        prepare();
         var installation = cluster.installation();
         var command =
                 new ArrayList<>(
@@ -94,20 +95,14 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
             throw failure(output, output.strip());
         }
         var ready = awaitReady();
-        if (role == ClusterProcessRole.CLUSTER && new AotCache(installation).isMissing()) {
-            new ProcessBuilder(installation.script().toString(), "create-cache")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+        if (role == ClusterProcessRole.CLUSTER) {
+            new CacheTrainer(installation).startInBackground(StartupCache.FOR_CLUSTERS);
         }
         return ready;
     }
 
-    /**
-     * Resumes the cluster if it is paused. In a source checkout, also creates the AOT cache; a
-     * release creates it after the first start instead.
-     */
-    public void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
+    /** Resumes the cluster if it is paused, and checks and downloads what its start needs. */
+    public void prepare() throws IOException, InterruptedException {
         if (Rootless.isEntered()) {
             claimDirectory();
         }
@@ -117,9 +112,6 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
         new ClusterPauser(cluster).resumeIfPaused();
         if (Rootless.isEntered()) {
             fetchPrograms();
-        }
-        if (role == ClusterProcessRole.CLUSTER && cluster.installation().checkout() != null) {
-            new AotCache(cluster.installation()).create(out::println);
         }
     }
 

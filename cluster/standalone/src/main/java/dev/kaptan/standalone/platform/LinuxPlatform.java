@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.linux.Rootless;
 
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The platform for Linux, with systemd as the service manager. */
 final class LinuxPlatform extends PosixPlatform {
@@ -18,6 +21,13 @@ final class LinuxPlatform extends PosixPlatform {
     private static final long MIN_FREE_MIB = 700;
     private static final long MIN_INOTIFY_INSTANCES = 512;
     private static final long MIN_INOTIFY_WATCHES = 65_536;
+
+    /** For root, for an ordinary user, and for root in a container that denies namespaces. */
+    private static final List<List<String>> NETWORK_ISOLATIONS =
+            List.of(
+                    List.of("unshare", "--net"),
+                    List.of("unshare", "--map-root-user", "--net"),
+                    List.of("setpriv", "--inh-caps=-all", "--bounding-set=-net_admin"));
 
     private final Path proc;
 
@@ -30,6 +40,33 @@ final class LinuxPlatform extends PosixPlatform {
     @Override
     public boolean isContainerHost() {
         return true;
+    }
+
+    /** With autogroups, a nice value counts only within its session: see sched(7). */
+    @Override
+    public void lowerPriority() {
+        super.lowerPriority();
+        try {
+            Files.writeString(proc.resolve("self/autogroup"), String.valueOf(LOWEST_PRIORITY));
+        } catch (IOException withoutAutogroups) {
+            // The nice value then suffices.
+        }
+    }
+
+    @Override
+    public List<String> networkIsolation() throws InterruptedException {
+        for (var prefix : NETWORK_ISOLATIONS) {
+            if (ExternalPrograms.run(Stream.concat(prefix.stream(), Stream.of("true")).toList())
+                    .succeeded()) {
+                return prefix;
+            }
+        }
+        return List.of();
+    }
+
+    @Override
+    public void startLoopback() {
+        BridgeDevice.startLoopback();
     }
 
     @Override

@@ -37,8 +37,22 @@ public interface Platform {
     /** Detaches this process from its terminal, so that neither Ctrl-C nor a hangup reaches it. */
     void detach();
 
-    /** Lowers the CPU priority of threads and processes that this thread starts to the minimum. */
+    /**
+     * Lowers the CPU priority of threads and processes that this thread starts to the minimum. Call
+     * {@link #detach} first, because it may affect the whole session.
+     */
     void lowerPriority();
+
+    /**
+     * Returns the start of a command line that keeps a program from changing the host's network. It
+     * is empty if the host has no means for that.
+     */
+    default List<String> networkIsolation() throws InterruptedException {
+        return List.of();
+    }
+
+    /** Brings up the loopback interface, which is down under {@link #networkIsolation}. */
+    default void startLoopback() {}
 
     /** A temporary change to a process setting, which {@code close} reverts. */
     interface Scope extends AutoCloseable {

@@ -8,7 +8,7 @@ import java.util.List;
 /** Implements the POSIX operations by calling the C library. */
 abstract class PosixPlatform implements Platform {
 
-    private static final int LOWEST_PRIORITY = 19;
+    static final int LOWEST_PRIORITY = 19;
     private static final int NO_GROUP_OR_OTHERS = 0077;
     private static final int ALL_PERMISSIONS = 0777;
 

@@ -9,6 +9,7 @@ import dev.kaptan.standalone.component.StandaloneCluster;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceSettings;
+import dev.kaptan.standalone.control.ControlServer;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
@@ -41,6 +42,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -58,11 +60,21 @@ public final class ClusterProcess {
     private static final Duration RESERVE_REFILL_INTERVAL = Duration.ofSeconds(30);
 
     private ClusterOptions options;
+    private final Map<String, ControlServer.Handler> queries;
     private final StopSignal stop = new StopSignal();
     private volatile @Nullable Supplier<KubernetesClient> adminClients;
 
     public ClusterProcess(ClusterOptions options) {
+        this(options, Map.of());
+    }
+
+    /**
+     * @param queries handlers of further control socket requests, by their first field. They run
+     *     concurrently with all other requests
+     */
+    public ClusterProcess(ClusterOptions options, Map<String, ControlServer.Handler> queries) {
         this.options = options;
+        this.queries = Map.copyOf(queries);
     }
 
     /** Called once the API server responds and the nodes have reported their status. */
@@ -86,7 +98,7 @@ public final class ClusterProcess {
             var layout = new DataDirectoryLayout(directory.path());
             try (var _ = new PodPauser(layout).enforceExpiry();
                     var engine = ContainerEngineStarter.of(options);
-                    var requests = ControlRequestQueue.listen(layout)) {
+                    var requests = ControlRequestQueue.listen(layout, queries)) {
                 NodeNetworkConfigurer.start(options);
                 importImages(engine);
                 var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -46,14 +47,23 @@ final class ControlRequestQueue implements AutoCloseable {
         this.server = server;
     }
 
-    /** Listens on the control socket. The caller must hold the data directory's lock. */
-    static ControlRequestQueue listen(DataDirectoryLayout layout) throws IOException {
+    /**
+     * Listens on the control socket. The caller must hold the data directory's lock.
+     *
+     * @param queries the handlers of requests that do not wait in the queue, by their action
+     */
+    static ControlRequestQueue listen(
+            DataDirectoryLayout layout, Map<String, ControlServer.Handler> queries)
+            throws IOException {
         var queue = new LinkedBlockingQueue<Request>();
+        ControlServer.Handler queued = (request, _) -> submit(queue, request);
         return new ControlRequestQueue(
                 queue,
                 ControlServer.start(
                         new ControlSocket(layout.clusterSocket()),
-                        (fields, _) -> submit(queue, fields)));
+                        (request, progress) ->
+                                queries.getOrDefault(request.getFirst(), queued)
+                                        .handle(request, progress)));
     }
 
     private static List<String> submit(BlockingQueue<Request> queue, List<String> fields)
