@@ -35,7 +35,7 @@ ENV PATH=/opt/kaptan/bin:/opt/kaptan/runtime/bin:$PATH LANG=C.UTF-8
 FROM ${BUILD_IMAGE} AS distribution
 WORKDIR /src
 COPY . .
-RUN if [ -e pom.xml ]; then tools/maven -B -ntp -q -Dmaven.test.skip=true -pl cli -am package && cd cli/target/kaptan; fi \
+RUN if [ -e pom.xml ]; then tools/build cli && cd cli/target/kaptan; fi \
     && mkdir -p /kaptan lib postgresql && cp -r bin image lib postgresql /kaptan && chmod -R a+rX /kaptan && chmod 755 /kaptan/bin/* /kaptan/image/*-entrypoint
 
 FROM node-base AS node

@@ -29,6 +29,7 @@
   </scm>
 
   <modules>
+    <module>testing/build</module>
     <module>testing/support</module>
     <module>libraries/helpers</module>
     <module>libraries/support</module>
@@ -74,12 +75,14 @@
     <module>testing/store-robustness</module>
     <module>testing/benchmarks</module>
     <module>testing/architecture</module>
+    <module>testing/summary</module>
   </modules>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Without a toolchain, the build's programs would run on the java of the PATH, which may be older. -->
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+    <toolchain.phase>validate</toolchain.phase>
     <!-- The prefix of the JDK's programs that the build starts. The toolchain resolves a name without one. -->
     <jdk.bin/>
     <maven.compiler.fork>true</maven.compiler.fork>
@@ -114,15 +117,28 @@
     <htm.version>3.1.1</htm.version>
     <xterm.version>4.9.0</xterm.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <!-- The store of the CLI tests' clusters: ours, or etcd with the profile on-etcd. -->
+    <!-- The store of the CLI tests' clusters: ours or etcd. -->
     <kaptan.it.store>ours</kaptan.it.store>
-    <!-- JUnit tag expressions for *Test and *IT classes. The profiles integration and robustness run the rest (ADR 50). -->
+    <!-- JUnit tag expressions for *Test and *IT classes. The profiles integration and nightly run the other tiers (ADR 132). -->
     <kaptan.tests.only/>
-    <kaptan.tests.without>integration | robustness</kaptan.tests.without>
-    <kaptan.its.only>smoke</kaptan.its.only>
+    <kaptan.tests.without>(integration | nightly) &amp; !verify</kaptan.tests.without>
+    <kaptan.its.only>verify</kaptan.its.only>
     <kaptan.its.without/>
+    <kaptan.all-seeds>false</kaptan.all-seeds>
+    <!-- The phase of what only those tiers need: the archives, and the artifacts for the example projects. -->
+    <kaptan.archive.phase>none</kaptan.archive.phase>
+    <kaptan.examples.phase>none</kaptan.examples.phase>
+    <!-- A test's output is in target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <!-- The JIT tier of the modules with long tests. -->
+    <kaptan.tests.long-jit>1</kaptan.tests.long-jit>
+    <!-- For a module that all remaining ones wait for. With forkCount, Maven's own JVM would load the classes, and it may be too old. -->
+    <kaptan.tests.concurrent>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=2</kaptan.tests.concurrent>
+    <!-- A module's own JVM options. -->
+    <kaptan.tests.options/>
     <!-- Most test JVMs end before the second JIT tier pays off: 0.6 times the CPU time in api-engine. -->
-    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes=</surefire.argLine>
+    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1 -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= ${kaptan.tests.options}</surefire.argLine>
   </properties>
 
   <dependencyManagement>
@@ -511,50 +527,125 @@
   </dependencies>
 
   <profiles>
-    <!-- When Maven itself runs on a suitable JDK, javac runs inside it and stays warm from module to module. -->
+    <!-- One JVM compiles all modules, whichever JDK runs Maven (ADR 131). Only the later phases need the toolchain. -->
     <profile>
-      <id>in-process-compiler</id>
+      <id>compiler-server</id>
       <activation>
-        <jdk>[25,)</jdk>
+        <os>
+          <family>unix</family>
+        </os>
       </activation>
       <properties>
+        <jdk.bin>${maven.multiModuleProjectDirectory}/tools/jdk/</jdk.bin>
+        <maven.compiler.executable>${jdk.bin}javac</maven.compiler.executable>
+        <toolchain.phase>process-test-classes</toolchain.phase>
         <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
-        <jdk.bin>${java.home}/bin/</jdk.bin>
-        <maven.compiler.fork>false</maven.compiler.fork>
       </properties>
+    </profile>
+    <!-- The build of ./kaptan and tools/build, without Error Prone. It marks each module that it compiles. -->
+    <profile>
+      <id>without-analysis</id>
+      <activation>
+        <property>
+          <name>analysis.skip</name>
+        </property>
+        <os>
+          <family>unix</family>
+        </os>
+      </activation>
+      <properties>
+        <toolchain.phase>none</toolchain.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override">
+                <arg>-J-Dkaptan.build=${maven.build.timestamp}</arg>
+                <arg>-J-Dkaptan.unanalyzed=${project.build.directory}/unanalyzed</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
+              <proc>none</proc>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Any other build compiles a marked module again. -->
+    <profile>
+      <id>pending-analysis</id>
+      <activation>
+        <property>
+          <name>!analysis.skip</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/unanalyzed</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unanalyzed-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                      <includes>
+                        <include>**/*.class</include>
+                      </includes>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>unanalyzed</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Only the tests that need containers, a browser, root or whole clusters. -->
     <profile>
       <id>integration</id>
       <properties>
         <kaptan.tests.only>integration</kaptan.tests.only>
-        <kaptan.tests.without>robustness</kaptan.tests.without>
-        <kaptan.its.only/>
-        <kaptan.its.without>smoke | robustness</kaptan.its.without>
+        <kaptan.tests.without>nightly</kaptan.tests.without>
+        <kaptan.its.only>integration | !verify</kaptan.its.only>
+        <kaptan.its.without>nightly</kaptan.its.without>
+        <kaptan.archive.phase>package</kaptan.archive.phase>
+        <kaptan.examples.phase>pre-integration-test</kaptan.examples.phase>
+        <kaptan.tests.long-jit>4</kaptan.tests.long-jit>
+        <kaptan.tests.concurrent/>
+        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
-    <!-- Added to integration, each selects one part of it. .ci/run has time for the first (ADR 104). -->
+    <!-- Only the long scenarios, further seeds and further versions. -->
     <profile>
-      <id>core</id>
+      <id>nightly</id>
       <properties>
-        <kaptan.tests.without>extended | robustness</kaptan.tests.without>
-        <kaptan.its.without>smoke | extended | robustness</kaptan.its.without>
-      </properties>
-    </profile>
-    <profile>
-      <id>extended</id>
-      <properties>
-        <kaptan.tests.only>extended</kaptan.tests.only>
-        <kaptan.its.only>extended</kaptan.its.only>
-      </properties>
-    </profile>
-    <!-- Only the long scenarios. -->
-    <profile>
-      <id>robustness</id>
-      <properties>
-        <kaptan.tests.only>robustness</kaptan.tests.only>
+        <kaptan.tests.only>nightly</kaptan.tests.only>
         <kaptan.tests.without/>
-        <kaptan.its.only>robustness</kaptan.its.only>
+        <kaptan.its.only>nightly</kaptan.its.only>
+        <kaptan.all-seeds>true</kaptan.all-seeds>
+        <kaptan.examples.phase>pre-integration-test</kaptan.examples.phase>
+        <kaptan.tests.long-jit>4</kaptan.tests.long-jit>
+        <kaptan.tests.concurrent/>
+        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
     <!-- A test that is named runs whatever its tags. -->
@@ -671,18 +762,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- The CLI's cluster tests on a real etcd 3.5: mvn -P on-etcd -pl cli -am verify -->
-    <profile>
-      <id>on-etcd</id>
-      <properties>
-        <kaptan.it.store>etcd</kaptan.it.store>
-        <kaptan.its.only/>
-        <test>none</test>
-        <it.test>ClientsIT,KubectlOnEtcdIT,RecoveryOnEtcdIT,RejectedRequestsIT,WorkloadsIT</it.test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-      </properties>
-    </profile>
   </profiles>
 
   <build>
@@ -702,6 +781,9 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${kaptan.tests.only}</groups>
             <excludedGroups>${kaptan.tests.without}</excludedGroups>
+            <systemPropertyVariables>
+              <kaptan.all-seeds>${kaptan.all-seeds}</kaptan.all-seeds>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -806,6 +888,7 @@
         <version>3.2.0</version>
         <executions>
           <execution>
+            <phase>${toolchain.phase}</phase>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -822,13 +905,7 @@
           <release>${maven.compiler.release}</release>
           <parameters>true</parameters>
           <compilerArgs>
-            <!-- javac exits before the second JIT tier pays off: two thirds of the CPU time. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <!-- The first javac saves its classes for the others (CDS): two thirds of the CPU time in a small module. -->
-            <arg>-J-Xlog:disable</arg>
-            <arg>-J-XX:+AutoCreateSharedArchive</arg>
-            <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac-main.jsa</arg>
+            <arg>-J-Dkaptan.build=${maven.build.timestamp}</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -863,12 +940,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.self="override">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xlog:disable</arg>
-                <arg>-J-XX:+AutoCreateSharedArchive</arg>
-                <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac-test.jsa</arg>
-                <arg>-parameters</arg>
+                <arg>-J-Dkaptan.build=${maven.build.timestamp}</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>

@@ -13,9 +13,9 @@
   <description>The kaptan command: runs all five services in one JVM and manages clusters</description>
 
   <properties>
-    <!-- RSA key generation is three times as fast with both JIT tiers. -->
     <!-- Services that start concurrently would each initialize logging; the CLI disables that too. -->
-    <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
+    <!-- RSA and PBKDF2 need the second JIT tier. These tests run last, when a core is free for it. -->
+    <kaptan.tests.options>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:TieredStopAtLevel=4</kaptan.tests.options>
   </properties>
 
   <dependencies>
@@ -99,14 +99,10 @@
       <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-test-support</artifactId>
-    </dependency>
   </dependencies>
 
   <profiles>
-    <!-- Marks the distribution as complete for ./kaptan. A source that changed after the build started is newer than the marker. -->
+    <!-- Puts the staged jars into the distribution, and marks it as complete for ./kaptan. -->
     <profile>
       <id>launcher</id>
       <activation>
@@ -121,17 +117,17 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>mark-as-built</id>
+                <id>update-distribution</id>
                 <phase>package</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>touch</executable>
+                  <executable>${project.basedir}/../tools/update-distribution</executable>
                   <arguments>
-                    <argument>-d</argument>
+                    <argument>${project.build.directory}</argument>
+                    <argument>${project.build.finalName}.jar</argument>
                     <argument>${maven.build.timestamp}</argument>
-                    <argument>${project.build.directory}/kaptan/built</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -149,6 +145,10 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
         <!-- The handler chain's contract runs on every preset. -->
         <dependency>
           <groupId>dev.kaptan</groupId>
@@ -194,7 +194,7 @@
 
   <build>
     <plugins>
-      <!-- Earlier builds may have left other jars. A running cluster keeps the files that it has opened. -->
+      <!-- Earlier builds may have left other jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -209,12 +209,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/kaptan</directory>
-                  <includes>
-                    <include>built</include>
-                    <include>lib/*</include>
-                    <include>postgresql/*</include>
-                  </includes>
+                  <directory>${project.build.directory}/staged</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -233,7 +228,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/kaptan/lib</outputDirectory>
+              <outputDirectory>${project.build.directory}/staged/lib</outputDirectory>
               <includeScope>runtime</includeScope>
             </configuration>
           </execution>
@@ -244,7 +239,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/kaptan/postgresql</outputDirectory>
+              <outputDirectory>${project.build.directory}/staged/postgresql</outputDirectory>
               <includeScope>provided</includeScope>
             </configuration>
           </execution>
@@ -286,7 +281,6 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
-          <outputDirectory>${project.build.directory}/kaptan/lib</outputDirectory>
         </configuration>
       </plugin>
       <plugin>

@@ -62,7 +62,7 @@
         <version>2.9.3</version>
         <executions>
           <execution>
-            <phase>prepare-package</phase>
+            <phase>${kaptan.archive.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -88,7 +88,7 @@
         <executions>
           <execution>
             <id>any-platform</id>
-            <phase>package</phase>
+            <phase>${kaptan.archive.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>
@@ -106,7 +106,7 @@
         <version>1.11</version>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>${kaptan.archive.phase}</phase>
             <goals>
               <goal>files</goal>
             </goals>
@@ -137,6 +137,12 @@
 
   <profiles>
     <profile>
+      <id>archive</id>
+      <properties>
+        <kaptan.archive.phase>package</kaptan.archive.phase>
+      </properties>
+    </profile>
+    <profile>
       <id>macos</id>
       <activation>
         <os>
@@ -150,6 +156,9 @@
     <!-- The executable is for the system that builds it. -->
     <profile>
       <id>native</id>
+      <properties>
+        <kaptan.archive.phase>package</kaptan.archive.phase>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
@@ -166,7 +175,7 @@
             <executions>
               <execution>
                 <id>native</id>
-                <phase>package</phase>
+                <phase>${kaptan.archive.phase}</phase>
                 <goals>
                   <goal>single</goal>
                 </goals>

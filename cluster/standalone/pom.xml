@@ -14,9 +14,8 @@
   <description>The cluster of kaptan up: its data directory, PKI, store, joined hosts and supervisor</description>
 
   <properties>
-    <!-- RSA key generation is three times as fast with both JIT tiers. -->
     <!-- Services that start concurrently would each initialize logging; the CLI disables that too. -->
-    <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
+    <kaptan.tests.options>-Dorg.springframework.boot.logging.LoggingSystem=none -Dkaptan.cache-mutation-detector=true -XX:TieredStopAtLevel=${kaptan.tests.long-jit}</kaptan.tests.options>
   </properties>
 
   <dependencies>
@@ -72,10 +71,6 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-cluster-store</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-test-support</artifactId>
-    </dependency>
   </dependencies>
 
   <profiles>
@@ -88,6 +83,10 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-api-engine</artifactId>

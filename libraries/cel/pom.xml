@@ -34,4 +34,21 @@
       <artifactId>re2j</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>with-tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

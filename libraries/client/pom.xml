@@ -75,17 +75,30 @@
       <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Tests run against the real API server. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-http</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-test-support</artifactId>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>with-tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Tests run against the real API server. -->
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-api-http</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 
   <build>
     <plugins>

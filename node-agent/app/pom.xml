@@ -17,6 +17,7 @@
     <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <kaptan.tests.options>${kaptan.tests.concurrent}</kaptan.tests.options>
   </properties>
 
   <dependencies>
@@ -45,16 +46,6 @@
       <artifactId>kaptan-csi-api</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Tests run against the real API server. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-http</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-test-support</artifactId>
-    </dependency>
   </dependencies>
 
   <profiles>
@@ -67,6 +58,16 @@
         </property>
       </activation>
       <dependencies>
+        <!-- Tests run against the real API server. -->
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-api-http</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-csi-api</artifactId>
@@ -84,4 +85,13 @@
       </dependencies>
     </profile>
   </profiles>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

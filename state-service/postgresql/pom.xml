@@ -45,10 +45,6 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-test-support</artifactId>
-    </dependency>
   </dependencies>
 
   <profiles>
@@ -61,6 +57,10 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-state-service</artifactId>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-architecture</artifactId>
   <name>Kaptan :: architecture</name>
-  <description>Rules over the whole tree: formatting, dependencies, sizes</description>
+  <description>Rules over the whole tree: dependencies, sizes</description>
 
   <dependencies>
     <dependency>
@@ -40,15 +40,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.google.googlejavaformat</groupId>
-      <artifactId>google-java-format</artifactId>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-build-tools</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <properties>
-    <!-- -Dkaptan.rewrite=format makes FormatTest reformat the sources. -->
+    <!-- -Dkaptan.rewrite=golden rewrites the configuration reference. -->
     <kaptan.rewrite>none</kaptan.rewrite>
+    <!-- ArchUnit keeps a model of all classes, and no other module is left to use the second core. -->
+    <kaptan.tests.options>-XX:-UseSerialGC -XX:+UseParallelGC -XX:InitialRAMPercentage=10 -XX:TieredStopAtLevel=4</kaptan.tests.options>
   </properties>
 
   <build>
@@ -57,8 +60,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- google-java-format parses with the compiler of the JDK that runs it (JEP 396). -->
-          <argLine>${surefire.argLine} --add-exports jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <kaptan.rewrite>${kaptan.rewrite}</kaptan.rewrite>
           </systemPropertyVariables>

@@ -16,7 +16,6 @@
   <properties>
     <!-- -Dkaptan.rewrite=golden rewrites the recordings and the generated files. -->
     <kaptan.rewrite>none</kaptan.rewrite>
-    <kaptan.runs-after>kaptan-cli</kaptan.runs-after>
   </properties>
 
   <dependencies>
@@ -51,11 +50,11 @@
   <profiles>
     <!-- Only for the build order: LiveNodeTest starts the CLI's distribution. -->
     <profile>
-      <id>integration</id>
+      <id>nightly</id>
       <dependencies>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>${kaptan.runs-after}</artifactId>
+          <artifactId>kaptan-cli</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
@@ -67,13 +66,6 @@
           </exclusions>
         </dependency>
       </dependencies>
-    </profile>
-    <!-- The core part leaves that test out, so it need not wait for the CLI's tests. -->
-    <profile>
-      <id>core</id>
-      <properties>
-        <kaptan.runs-after>kaptan-test-support</kaptan.runs-after>
-      </properties>
     </profile>
     <!-- The gateway fixture; absent when tests are skipped. -->
     <profile>

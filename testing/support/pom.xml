@@ -23,6 +23,11 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Only for HeadlessBrowser, whose users have it anyway. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

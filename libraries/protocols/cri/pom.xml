@@ -48,8 +48,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.self="override">
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Dkaptan.build=${maven.build.timestamp}</arg>
             <arg>-Xlint:none</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>

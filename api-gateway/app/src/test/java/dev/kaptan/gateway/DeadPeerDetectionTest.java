@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /** Tests clients whose host has lost power or network, so that none of their packets arrive. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "mayDropPackets",
         disabledReason = "needs root and nft; tools/install-test-tools installs it")

@@ -225,8 +225,7 @@ class SingleSignOnTest {
     }
 
     @Test
-    @Tag("integration")
-    @Tag("extended")
+    @Tag("nightly")
     void aBrowserSignsInRenewsItsTokenAndSignsOut() throws Exception {
         assumeTrue(HeadlessBrowser.isInstalled(), "chromedriver is not installed");
         HeadlessBrowser.uninterrupted(() -> {

@@ -21,7 +21,7 @@ import java.nio.file.Path;
 /**
  * Tests the web UI's actions on a single object, its log view, and an object of the maximum size.
  */
-@Tag("robustness")
+@Tag("nightly")
 class WebUiActionsTest {
 
     private static final String APPS = "/apis/apps/v1/namespaces/default/";

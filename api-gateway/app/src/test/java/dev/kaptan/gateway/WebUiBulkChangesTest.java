@@ -12,8 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Tests bulk changes and node draining through the web UI. */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class WebUiBulkChangesTest {
 
     private static final String SETTINGS = "/api/v1/namespaces/default/configmaps";

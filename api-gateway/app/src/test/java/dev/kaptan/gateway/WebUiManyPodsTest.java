@@ -20,8 +20,7 @@ import java.time.Duration;
  * -Dkaptan.page.openings=N} also times N page loads, and {@code -Dkaptan.page.pods=N} sets the
  * number of Pods.
  */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class WebUiManyPodsTest {
 
     private static final int PODS = Integer.getInteger("kaptan.page.pods", 120);

@@ -16,8 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class WebUiOverviewTest {
 
     private static final String SUMMARY =

@@ -113,6 +113,7 @@ class WebUiTest {
     }
 
     @Test
+    @Tag("integration")
     void swaggerUiSharesTheSessionAndEachLinksToTheOther() throws Exception {
         cluster.visit((browser, attempt) -> {
             browser.open(cluster.loginLink());
@@ -130,6 +131,7 @@ class WebUiTest {
     }
 
     @Test
+    @Tag("integration")
     void aLoginCodeAlsoOpensSwaggerUi() throws Exception {
         cluster.visit((browser, attempt) -> {
             browser.open(gateway.uri("/swagger-ui/#code=" + cluster.newCode()));

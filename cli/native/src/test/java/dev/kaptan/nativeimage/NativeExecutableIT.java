@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -24,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Uses a lone copy of the executable. Runs only with {@code -P native}, which builds it. */
-@Tag("smoke")
-@Tag("robustness")
+/** Uses a lone copy of the executable. {@code -P native} builds it. */
+@Tag("nightly")
+@EnabledIf(value = "isBuilt", disabledReason = "needs the executable")
 class NativeExecutableIT {
+
+    private static final Path BUILT =
+            Path.of(System.getenv().getOrDefault("KAPTAN_DIST", "target/kaptan"), "bin/kaptan");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Path JVM = Path.of("../target/kaptan/bin/kaptan").toAbsolutePath();
@@ -36,12 +40,15 @@ class NativeExecutableIT {
     private Path executable;
     private Path data;
 
+    static boolean isBuilt() {
+        return Files.exists(BUILT);
+    }
+
     @BeforeEach
     void install() throws IOException {
-        var built =
-                Path.of(System.getenv().getOrDefault("KAPTAN_DIST", "target/kaptan"), "bin/kaptan");
+
         executable = Files.createDirectory(home.resolve("my tools")).resolve("kaptan");
-        Files.copy(built, executable, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(BUILT, executable, StandardCopyOption.COPY_ATTRIBUTES);
         data = home.resolve("data");
     }
 

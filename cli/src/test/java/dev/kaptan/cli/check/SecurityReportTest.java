@@ -6,6 +6,7 @@ import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.testing.SharedRsaKeys;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +48,7 @@ import java.util.stream.Stream;
 /**
  * Tests that each check passes on a secure cluster and detects the misconfiguration that it is for.
  */
+@ExtendWith(SharedRsaKeys.class)
 class SecurityReportTest {
 
     /** Introduces one misconfiguration into a cluster. */

@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Tests autoscaling end to end, from container CPU usage to the Deployment's replica count. */
-@Tag("robustness")
+@Tag("nightly")
 class AutoscalingTest {
 
     /** A Deployment whose Pods request the given CPU, and its HorizontalPodAutoscaler. */

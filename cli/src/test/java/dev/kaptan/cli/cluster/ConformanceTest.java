@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Runs Kubernetes conformance tests concurrently against all services in one JVM. {@code
  * -Dkaptan.conformance=PATTERN} runs the tests whose names match, including slow ones.
  */
-@Tag("robustness")
+@Tag("nightly")
 class ConformanceTest {
 
     /** Needs a second node. */

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Tests a CSI driver end to end. The test acts as the driver's sidecars. */
-@Tag("robustness")
+@Tag("nightly")
 class CsiDriverTest {
     private static final String NAME = "directory.example";
 

@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Tests a DRA driver end to end, from a ResourceClaimTemplate to the container's environment. */
-@Tag("robustness")
+@Tag("nightly")
 class DeviceDriverTest {
     private static final String NAME = "variable.example";
     private static final String CDI = "kaptan.agent.devices.cdi-spec-dirs";

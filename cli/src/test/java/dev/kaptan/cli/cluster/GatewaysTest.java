@@ -29,7 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Tests, through the API, how the controllers handle Gateways. */
-@Tag("robustness")
+@Tag("nightly")
 class GatewaysTest {
 
     @Test

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /** Tests, through the API, how admission and the controllers handle an Ingress. */
-@Tag("robustness")
+@Tag("nightly")
 class IngressesTest {
 
     @Test

@@ -35,7 +35,7 @@ import java.util.List;
  * Tests mutual authentication between a joining node and its cluster, and the cases that are
  * rejected.
  */
-@Tag("robustness")
+@Tag("nightly")
 class JoinTest {
 
     @TempDir static Path directory;

@@ -16,8 +16,10 @@ import dev.kaptan.standalone.process.LocalStoreMemberRemover;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.StoreSnapshot;
+import dev.kaptan.testing.SharedRsaKeys;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import picocli.CommandLine;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 /**
  * Tests that a node does not act as the last control plane node while others may still be running.
  */
+@ExtendWith(SharedRsaKeys.class)
 class LastControlPlaneNodeTest {
 
     private static final ControlPlaneConfig ALONE =

@@ -11,6 +11,7 @@ import dev.kaptan.standalone.process.ClusterProcess;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 /** The components of a standalone cluster open no connection to each other, except for streams. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
+@Tag("integration")
 class NoConnectionsTest {
     private static final String LISTENING = "0A";
 

@@ -39,7 +39,7 @@ import java.util.Date;
 import java.util.Objects;
 
 /** Tests features of Kubernetes 1.35 to 1.37 end to end, with each component's own permissions. */
-@Tag("robustness")
+@Tag("nightly")
 class RecentFeaturesTest {
 
     @TempDir static Path directory;

@@ -18,7 +18,7 @@ import java.util.Map;
  * Tests that upstream's kube-controller-manager, with one ServiceAccount per controller, and
  * kube-scheduler work against Kaptan's API server.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.cli.cluster.UpstreamProcess#installed",
         disabledReason = "needs Kubernetes' programs; tools/install-test-tools installs them")

@@ -19,7 +19,7 @@ import java.util.Map;
  * Tests that Kaptan's controllers, scheduler and node agent work against upstream's kube-apiserver,
  * with the permissions of upstream's default roles. The store is Kaptan's.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.cli.cluster.UpstreamProcess#installed",
         disabledReason = "needs Kubernetes' programs; tools/install-test-tools installs them")

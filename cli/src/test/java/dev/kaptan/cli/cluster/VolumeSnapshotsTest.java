@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Tests VolumeSnapshots and PersistentVolumeClaim clones end to end. */
-@Tag("robustness")
+@Tag("nightly")
 class VolumeSnapshotsTest {
     private static final String CLAIM =
             """

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Tests PersistentVolumeClaims end to end, from creation to the deletion of their data. */
-@Tag("robustness")
+@Tag("nightly")
 class VolumesTest {
     private static final String CLAIM =
             """

@@ -126,7 +126,7 @@ class ExploreIT {
         assertThat(result.exitCode()).isEqualTo(2);
     }
 
-    @Tag("extended")
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -153,7 +153,7 @@ class ExploreIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     @Execution(ExecutionMode.CONCURRENT)
     void theCorrectOperatorPassesWithAServerThatIsScaledDown() {
         assertThat(
@@ -231,7 +231,7 @@ class ExploreIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void theResultsSoFarSurviveASignal() throws Exception {
         var log = work.resolve("log");
         var process =
@@ -297,7 +297,7 @@ class ExploreIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     @Execution(ExecutionMode.CONCURRENT)
     void aFindingIsInBothReportsUntilTheBaselineAcceptsIt() throws Exception {
         var options =
@@ -433,7 +433,7 @@ class ExploreIT {
                 .contains("names your own kubeconfig");
     }
 
-    @Tag("extended")
+    @Tag("nightly")
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void upstreamsDeploymentControllerHasNoFindings() throws IOException {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs the first command of the guide in a project whose samples do not work as they are. */
-@Tag("extended")
+@Tag("nightly")
 class ExploreInstallIT {
     private static final Path GREETING =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();

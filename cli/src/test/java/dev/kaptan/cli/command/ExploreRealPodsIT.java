@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Explores an operator that is done only once it has reached its Pod by a name of the cluster's
  * DNS.
  */
-@Tag("extended")
+@Tag("nightly")
 class ExploreRealPodsIT {
 
     private static final Path PROJECT =

@@ -134,7 +134,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aHookThatCannotStartIsAFindingOnlyInTheNewVersion() throws IOException {
         var good = chart("good", 1, WEB.formatted(1, ""));
         var bad = chart("bad", 2, WEB.formatted(1, "") + HOOK);
@@ -146,7 +146,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void badInputGetsOneMessage() throws IOException {
         var good = chart("good", 1, WEB.formatted(1, ""));
         var incomplete = chart("incomplete", 2, "");
@@ -177,7 +177,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aRevisionIsComparedWithTheWorkTreeAndABaselineAcceptsTheResult() throws IOException {
         var chart = chart("repo/app", 1, WEB.formatted(1, ""));
         ExternalCommand.of(
@@ -201,7 +201,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aKustomizationIsRolledBackOnDescribedNodes() throws IOException {
         for (var version : List.of("old", "new")) {
             file(version + "/kustomization.yaml", "resources: [web.yaml]");
@@ -223,7 +223,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void theFieldManagersAndQuotasOfTheUsersClusterApply() throws IOException {
         var cluster =
                 file(
@@ -261,7 +261,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aNewOperatorRestartsPodsAndDeletesAnObject() throws IOException {
         var kubectl = TOOLS.resolve("kubectl").toString();
         var operator =
@@ -296,7 +296,7 @@ class RehearseIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void theCrdsOfAChartAreComparedOneByOne() throws IOException {
         var crd =
                 """

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Tests the Nodes that {@code kaptan up} simulates without an agent (ADR 128). */
-@Tag("extended")
+@Tag("nightly")
 class AgentlessNodesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -16,7 +16,7 @@ import java.util.Map;
  * Tests that {@code kubectl autoscale} tracks the CPU that real containers use to serve real
  * requests.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class AutoscalingIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

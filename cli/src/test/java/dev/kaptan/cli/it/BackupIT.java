@@ -16,7 +16,7 @@ import java.util.Arrays;
  * Tests backup, wipe and restore as in the runbook: the objects are the same, and no revision is
  * reused.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#kubectlInstalled",
         disabledReason = "needs kubectl; tools/install-test-tools installs it")

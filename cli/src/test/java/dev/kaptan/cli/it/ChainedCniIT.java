@@ -17,8 +17,7 @@ import java.time.Duration;
 /** A Pod installs CNI plugins in the way of a service mesh's node agent, or of a Pod network. */
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
-@Tag("robustness")
-@Tag("executable")
+@Tag("nightly")
 class ChainedCniIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -19,7 +19,7 @@ import java.nio.file.Files;
  * Runs, on two nodes, the Kubernetes conformance tests whose containers need their own users, files
  * and networks.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class ConformanceIT {
 

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Follows the runbook for a control plane on three hosts, any one of which may fail. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf("canSimulateHosts")
 class ControlPlaneIT {
 

@@ -25,7 +25,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 
 /** Tests the build and a cluster behind a proxy, with certificates from a corporate CA. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class CorporateNetworkIT {
 

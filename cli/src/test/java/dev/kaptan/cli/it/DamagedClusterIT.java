@@ -16,8 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /** Tests what a user is told, and can still do, on a full disk and after the loss of a key. */
-@Tag("robustness")
-@Tag("executable")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.cli.it.LoopFileSystem#isSupported",
         disabledReason = "needs root and loop devices")

@@ -32,8 +32,7 @@ import java.time.Duration;
  * Uses the CLI as an unprivileged user whose Docker context names an engine in a simulated VM. The
  * tests after the tutorial share one cluster.
  */
-@Tag("robustness")
-@Tag("executable")
+@Tag("nightly")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DockerDesktopIT {
 

@@ -26,7 +26,7 @@ import java.util.Map;
  * restart. Their other tests run inside the JVM, so only this one reaches the native executable.
  */
 @NeedsEngine
-@Tag("extended")
+@Tag("nightly")
 class DriversIT {
 
     private static final String OBJECTS =

@@ -78,7 +78,7 @@ class DualStackIT {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void ipv6Only() throws IOException {
         onEmbeddedEngine("ipv6", IpFamily.IPV6);
     }
@@ -99,7 +99,7 @@ class DualStackIT {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void dualStackOnDocker() throws IOException {
         var socket = "unix://" + scratch.resolve("docker.sock");
         var daemon = "mount -t tmpfs tmpfs /run && exec dockerd -H " + socket;
@@ -122,7 +122,7 @@ class DualStackIT {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void dualStackOnTwoHosts() throws IOException {
         try (var first = host("first", "192.0.2.1");
                 var second = host("second", "192.0.2.2")) {

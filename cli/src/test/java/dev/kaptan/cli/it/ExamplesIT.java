@@ -29,7 +29,7 @@ import java.util.List;
  * Tests that manifests using the fields of the Kubernetes documentation's examples behave as
  * documented. Each file in {@code examples} ends with fragments of the expected objects.
  */
-@Tag("robustness")
+@Tag("nightly")
 class ExamplesIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Path EXAMPLES = Path.of("src/test/resources/examples");

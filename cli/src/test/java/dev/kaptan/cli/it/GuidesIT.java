@@ -16,14 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Runs the commands of each how-to guide in one shell, as root on a new host without Docker and
- * without a way out. {@code -Dkaptan.guides=PATTERN} selects guides by their file names.
+ * without a way out. {@code -Dkaptan.guides=PATTERN} selects guides by their file names, and {@code
+ * -Dkaptan.part=2/6} the second sixth of them.
  */
-@Tag("robustness")
-@Tag("executable")
+@Tag("nightly")
 @EnabledIf("dev.kaptan.cli.it.ControlPlaneIT#canSimulateHosts")
 class GuidesIT {
 
@@ -57,7 +58,10 @@ class GuidesIT {
                 }
             }
         }
-        return tests.stream();
+        var part = System.getProperty("kaptan.part", "1/1").split("/", 2);
+        return IntStream.range(0, tests.size())
+                .filter(i -> i % Integer.parseInt(part[1]) == Integer.parseInt(part[0]) - 1)
+                .mapToObj(tests::get);
     }
 
     private String busybox() {

@@ -26,7 +26,7 @@ import java.util.Map;
  * Tests {@code helm} and {@code kubectl} with default settings against an in-memory cluster with
  * controllers and a node.
  */
-@Tag("robustness")
+@Tag("nightly")
 class HelmAndKubectlTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);

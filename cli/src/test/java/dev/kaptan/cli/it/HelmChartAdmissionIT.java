@@ -14,7 +14,7 @@ import java.time.Duration;
  * Tests that a cluster admits the Helm chart's objects, with the chart's default replica counts.
  * The nodes are simulated, so no service runs; {@link HelmIT} covers that.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#helmInstalled",

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Installs the Helm chart as users do, on Kaptan and on Kubernetes. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#helmInstalled",

@@ -25,7 +25,7 @@ import java.util.concurrent.Executors;
  * Sets up three control plane hosts and a worker with one command each. Then rotates the keys and
  * upgrades all hosts while a client writes Secrets.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf("dev.kaptan.cli.it.ControlPlaneIT#canSimulateHosts")
 class HighAvailabilityIT {
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /**
  * Runs the same scenario on etcd 3.5 over mutual TLS, to show that the gateway behaves the same.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.RealEtcd#installed",

@@ -22,7 +22,7 @@ import java.time.Duration;
  * runs in the host's network namespace, so every socket there is the cluster's.
  */
 @EnabledIf("canSimulateHosts")
-@Tag("extended")
+@Tag("nightly")
 class LaptopNetworkIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

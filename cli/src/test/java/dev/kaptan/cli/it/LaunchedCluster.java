@@ -31,11 +31,12 @@ public final class LaunchedCluster implements TestCluster {
     public static final Path DIST =
             ROOT.resolve(System.getenv().getOrDefault("KAPTAN_DIST", "cli/target/kaptan"));
 
-    /** The first start after a build includes the JVM training run. */
     private static final Duration START = Duration.ofMinutes(10);
 
     private static final Pattern NOT_IN_THE_EXECUTABLE =
             Pattern.compile("Missing\\w+RegistrationError|UnsupportedFeatureError");
+
+    private static boolean hasCaches;
 
     private final Path dataDirectory;
     private final FreePorts ports;
@@ -119,7 +120,24 @@ public final class LaunchedCluster implements TestCluster {
     }
 
     String start() {
+        if (!settings.containsKey("KAPTAN_NO_AOT")) {
+            createCaches();
+        }
         return launcher("up").orThrow();
+    }
+
+    /**
+     * The many starts of a test run pay for the caches, which a CI host does not create by itself.
+     */
+    private static synchronized void createCaches() {
+        if (!hasCaches && Files.isDirectory(DIST.resolve("lib"))) {
+            ExternalCommand.of("./kaptan", "create-cache")
+                    .in(ROOT)
+                    .with(Map.of("KAPTAN_DIST", DIST.toString()))
+                    .run(START)
+                    .orThrow();
+            hasCaches = true;
+        }
     }
 
     ExternalCommand.Result launcher(String... command) {

@@ -46,7 +46,7 @@ import javax.net.ssl.SSLContext;
  * open, and one whose protocol this test does not speak fails it. The process has a small heap and
  * few file descriptors, so that a listener without limits would use them up.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 @Timeout(900)
 class ListenerContractIT {

@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
 
 /**
  * Skips a test, with a reason, if the container engine, an image or kubectl is missing. CI fails on
- * any skipped test ({@code tools/none-skipped}).
+ * any skipped test ({@code tools/test-report}).
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * Follows the runbook for two hosts, from creating the token to leaving the cluster, on one network
  * or two.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf("canSimulateHosts")
 class NodeJoinIT {
 

@@ -19,7 +19,7 @@ import java.util.List;
 
 /** What a cluster on the embedded engine keeps on its host, and for how long. */
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
-@Tag("extended")
+@Tag("nightly")
 class NodeLifecycleIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

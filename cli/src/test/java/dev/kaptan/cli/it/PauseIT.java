@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** Tests pausing a cluster with real containers, and resuming or stopping it. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class PauseIT {
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Tests that a database keeps its rows across failures of its Pod and its cluster. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class PersistentDataIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

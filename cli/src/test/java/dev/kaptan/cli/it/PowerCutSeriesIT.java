@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
  * directory. {@code -Dkaptan.cuts=N} sets the number of those, and {@code -Dkaptan.seed=N} repeats
  * their choice.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.cli.it.LoopFileSystem#isSupported",
         disabledReason = "needs root and loop devices")

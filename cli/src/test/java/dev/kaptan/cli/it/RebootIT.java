@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Tests recovery from a power loss, after which only the host's disk remains. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class RebootIT {
 

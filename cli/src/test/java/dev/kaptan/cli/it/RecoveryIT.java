@@ -3,7 +3,7 @@ package dev.kaptan.cli.it;
 import org.junit.jupiter.api.Tag;
 
 @NeedsEngine
-@Tag("extended")
+@Tag("nightly")
 class RecoveryIT extends RecoveryScenario {
 
     RecoveryIT() {

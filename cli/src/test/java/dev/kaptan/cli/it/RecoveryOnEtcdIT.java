@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Runs the crash recovery scenario on etcd 3.5 over mutual TLS. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.RealEtcd#installed",

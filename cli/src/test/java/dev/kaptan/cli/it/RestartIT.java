@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Tests that a cluster restarts unchanged, whether a user or its supervisor starts it. */
-@Tag("extended")
+@Tag("nightly")
 class RestartIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -31,7 +31,6 @@ class RestartIT {
             """;
 
     @Test
-    @Tag("robustness")
     void optionsSurviveRestartsAndANodeIsRemovedOnlyOnRequest() {
         try (var cluster = LaunchedCluster.up(2, "--engine", "simulated", "--memory", "700Mi")) {
             cluster.get("create", "deployment", "web", "--image=nginx:1.27", "--replicas=4");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.it.RestrictedHost.Privileges;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,11 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Real Pods for an account without Docker, on hosts that deny it more and more (ADR 119). */
 @NeedsEngine
-@Tag("executable")
 @EnabledIf(
         value = "dev.kaptan.cli.it.RestrictedHost#isSupported",
         disabledReason = "needs root, uidmap and pasta; tools/install-test-tools installs them")
@@ -71,7 +72,7 @@ class RestrictedHostIT {
         runsPods(Privileges.SUBORDINATE_IDS);
     }
 
-    @Tag("extended")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = "SUBORDINATE_IDS", mode = EnumSource.Mode.EXCLUDE)
     void runsPods(Privileges privileges) {
@@ -145,7 +146,7 @@ class RestrictedHostIT {
         TestCluster.await("the end of all processes", host::leftovers, String::isEmpty);
     }
 
-    @Tag("extended")
+    @Tag("nightly")
     @Test
     void aClusterWithoutRootSurvivesFaultsAndKeepsItsFiles() {
         try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
@@ -245,17 +246,21 @@ class RestrictedHostIT {
                 .contains("runs without root: run this as ada");
     }
 
-    /** Its training run is a cluster in the same namespaces. */
-    @Tag("extended")
+    /** Its training run is a cluster in the same user namespace. */
+    @Tag("nightly")
     @Test
     void theFirstStartCreatesTheAotCache() {
         try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
-            assertThat(host.shell("unset KAPTAN_NO_AOT; ./kaptan up; ./kaptan doctor"))
-                    .doesNotContain("without the AOT cache");
+            host.shell("unset KAPTAN_NO_AOT CI; ./kaptan up");
+            Polling.await("the training", Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(20))
+                    .untilAsserted(() ->
+                            assertThat(host.shell("./kaptan doctor"))
+                                    .doesNotContain("without the AOT cache"));
         }
     }
 
-    @Tag("extended")
+    @Tag("nightly")
     @Test
     void withoutUserNamespacesTheStartFailsAndSaysWhatHelps() {
         try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {

@@ -141,7 +141,7 @@ class SeparateNodesIT {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void theNodesSurviveKillsAndChangesOfTheirNetwork() throws IOException {
         try (var host = new SimulatedHost("laptop", "192.0.2.1", scratch.resolve("laptop"));
                 var network = new SimulatedRouter()) {

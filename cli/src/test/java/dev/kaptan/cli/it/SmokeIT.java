@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** The one test with real containers that {@code mvn verify} runs: the README's first lines. */
-@Tag("smoke")
+@Tag("verify")
 @NeedsEngine
 class SmokeIT {
 

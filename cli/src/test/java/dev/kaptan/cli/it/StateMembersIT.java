@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Tests the store through the launcher: three members in one JVM, and the store running without the
  * cluster.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#clientsInstalled",
         disabledReason = "needs kubectl and etcdctl; tools/install-test-tools installs it")

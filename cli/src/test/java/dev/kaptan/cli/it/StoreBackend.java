@@ -9,7 +9,10 @@ enum StoreBackend {
     /** etcd 3.5 over mutual TLS. */
     ETCD;
 
-    /** Returns the store selected for the whole test run, for example by {@code mvn -P on-etcd}. */
+    /**
+     * Returns the store selected for the whole test run, for example by {@code
+     * -Dkaptan.it.store=etcd}.
+     */
     static StoreBackend chosen() {
         return valueOf(System.getProperty("kaptan.it.store", "ours").toUpperCase(Locale.ROOT));
     }

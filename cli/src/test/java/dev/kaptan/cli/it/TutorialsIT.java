@@ -61,7 +61,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void scheduling() throws IOException {
         var output = follow("scheduling.md");
 
@@ -73,7 +73,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void restClients() throws IOException {
         var page = Files.readString(LaunchedCluster.ROOT.resolve("docs/tutorials/rest-clients.md"));
         Files.writeString(home.resolve("Scale.java"), page.split("```java\n")[1].split("```")[0]);
@@ -95,7 +95,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void rehearseAnUpgrade() throws IOException {
         assumeThat(ExternalTools.helmInstalled()).as("helm is installed").isTrue();
         var helm = Path.of(ExternalTools.helm());

@@ -15,7 +15,7 @@ import java.util.List;
  * Tests two clusters on one host: each serves its own addresses, and resetting one does not affect
  * the other.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsEngine
 class TwoClustersIT {
 

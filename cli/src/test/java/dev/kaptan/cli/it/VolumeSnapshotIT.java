@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Tests that a running Pod returns to the data that it had when a snapshot was saved. */
 @NeedsEngine
-@Tag("extended")
+@Tag("nightly")
 class VolumeSnapshotIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

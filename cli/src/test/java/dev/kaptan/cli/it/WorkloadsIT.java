@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** Tests how the kubelet and the controllers handle Pods, on two nodes with real containers. */
 @NeedsEngine
-@Tag("extended")
+@Tag("nightly")
 class WorkloadsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

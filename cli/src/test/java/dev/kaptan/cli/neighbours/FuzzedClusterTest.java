@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * Starts every controller, the scheduler, the node agent and the node network on a cluster with
  * thousands of fuzzed objects, generated from the schemas and accepted by the API server.
  */
-@Tag("robustness")
+@Tag("nightly")
 class FuzzedClusterTest {
 
     private static final int OBJECTS = Integer.getInteger("kaptan.neighbours.odd", 3_000);

@@ -30,12 +30,14 @@ import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.SharedRsaKeys;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import picocli.CommandLine;
@@ -53,6 +55,7 @@ import java.util.stream.Stream;
 
 /** Tests what a restore or an export takes along from a stopped cluster of {@code kaptan init}. */
 @EnabledOnOs(OS.LINUX)
+@ExtendWith(SharedRsaKeys.class)
 class RestoredIdentityTest {
     private static final String UID = "11111111-2222-3333-4444-555555555555";
     private static final String VOLUME = "nodes/alpha/volumes/pvc-1";

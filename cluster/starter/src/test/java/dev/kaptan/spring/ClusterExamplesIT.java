@@ -33,7 +33,7 @@ class ClusterExamplesIT {
 
     /** It needs Docker, and the store needs Java 25. */
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void anApplicationKeepsItsClusterInPostgresql() throws Exception {
         build("spring-application", 1, Path.of(System.getProperty("java.home")));
     }

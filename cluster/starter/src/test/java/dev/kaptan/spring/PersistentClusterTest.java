@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,7 @@ class PersistentClusterTest {
     }
 
     @Test
+    @Tag("integration")
     void objectsAndCredentialsSurviveARestart(CapturedOutput output) throws IOException {
         Config earlier;
         String token;

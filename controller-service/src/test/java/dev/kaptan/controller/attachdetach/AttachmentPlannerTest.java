@@ -2,6 +2,9 @@ package dev.kaptan.controller.attachdetach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -85,9 +88,10 @@ class AttachmentPlannerTest {
     /**
      * For any sequence of changes, the volume is never attached where two Pods could write to it.
      */
+    @Seeded
     @Test
     void anExclusiveVolumeIsNeverOnTwoNodes() {
-        for (long seed = 0; seed < 2000; seed++) {
+        for (long seed = 0; seed < Seeds.count(2000); seed++) {
             var random = new SplittableRandom(seed);
             var busy = new AttachmentModel("ReadWriteOnce").node("a").node("b").node("c");
             for (int i = 0; i < 12; i++) {

@@ -3,6 +3,8 @@ package dev.kaptan.controller.cronjob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.cron.CronSchedule;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
@@ -83,11 +85,12 @@ class CronJobPlannerTest {
     }
 
     /** No run starts twice, for any sequence of clock changes and Job outcomes. */
+    @Seeded
     @Test
     void noRunStartsTwiceAndThePlanConverges() {
         var schedules = List.of("* * * * *", "*/7 * * * *", "30 2 * * *", "@every 90m");
         var policies = List.of("Allow", "Forbid", "Replace");
-        for (int seed = 0; seed < 400; seed++) {
+        for (int seed = 0; seed < Seeds.count(400); seed++) {
             var random = new SplittableRandom(seed);
             var cronJob = cronJob(any(schedules, random), any(policies, random), CREATED);
             var jobs = new ArrayList<Job>();

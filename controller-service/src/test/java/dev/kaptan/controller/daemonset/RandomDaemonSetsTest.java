@@ -4,6 +4,9 @@ import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
+
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.junit.jupiter.api.Test;
@@ -20,10 +23,11 @@ class RandomDaemonSetsTest {
     private static final List<String> STATES =
             List.of("unready", "ready", "ready", "failed", "succeeded", "ready terminating");
 
+    @Seeded
     @Test
     void everyNodeEndsWithOnePodOfTheNewRevision() {
         var parsed = new HashMap<String, Pod>(); // shared, because building Pods is slow
-        for (int seed = 0; seed < 1000; seed++) {
+        for (int seed = 0; seed < Seeds.count(1000); seed++) {
             var random = new SplittableRandom(seed);
             boolean surge = random.nextBoolean();
             var set =

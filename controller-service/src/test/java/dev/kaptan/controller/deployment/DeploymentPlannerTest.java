@@ -2,6 +2,9 @@ package dev.kaptan.controller.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
+
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
@@ -185,9 +188,10 @@ class DeploymentPlannerTest {
      * Applies random edits at random times: the rollout always stays within bounds and finally
      * converges.
      */
+    @Seeded
     @Test
     void staysWithinItsBoundsAndConvergesForAnyEdits() {
-        for (int round = 0; round < 150; round++) {
+        for (int round = 0; round < Seeds.count(150); round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
             var cluster = new DeploymentModel(random, random.nextInt(0, 12));

@@ -5,6 +5,8 @@ import static dev.kaptan.controller.pods.PodFixtures.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.pods.PodFixtures;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -180,10 +182,11 @@ class EndpointSlicePlannerTest {
      * After a plan is executed, nothing is left to plan, and every Pod is in exactly one slice of
      * at most 100 endpoints.
      */
+    @Seeded
     @Test
     void onePlanConvergesFromAnySlices() {
         var built = new HashMap<String, Pod>(); // shared, because building Pods is slow
-        for (int round = 0; round < 60; round++) {
+        for (int round = 0; round < Seeds.count(60); round++) {
             long seed = System.nanoTime() + round;
             var random = new SplittableRandom(seed);
             var slices = new LinkedHashMap<String, EndpointSlice>();

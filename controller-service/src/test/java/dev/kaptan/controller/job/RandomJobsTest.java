@@ -2,6 +2,9 @@ package dev.kaptan.controller.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
+
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 
@@ -14,9 +17,10 @@ import java.util.SplittableRandom;
 class RandomJobsTest {
     private static final int JOBS = 2000;
 
+    @Seeded
     @Test
     void everyJobFinishesAndCountsEachPodOnce() throws InterruptedException {
-        for (int seed = 0; seed < JOBS; seed++) {
+        for (int seed = 0; seed < Seeds.count(JOBS); seed++) {
             var random = new SplittableRandom(seed);
             var cluster = new FakeJobCluster(randomJob(random));
             for (int round = 0; !cluster.finished(); round++) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -93,9 +95,10 @@ class LoadBalancerIpAllocatorTest {
                 .isEqualTo(new Allocation.Reject("192.0.2.1 is not in the range 10.97.0.0/29"));
     }
 
+    @Seeded
     @Test
     void executingAPlanLeavesNothingToPlan() {
-        for (long seed = 0; seed < 500; seed++) {
+        for (long seed = 0; seed < Seeds.count(500); seed++) {
             var random = new SplittableRandom(seed);
             var all = new ArrayList<Service>();
             for (int i = 0; i < 8; i++) {

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.client.volume.PersistentVolumeMatcher;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.client.volume.StorageClasses;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 
@@ -26,9 +28,10 @@ class RandomVolumeBindingTest {
             List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany");
     private static final int STATES = 2_000;
 
+    @Seeded
     @Test
     void convergesToAnEmptyPlan() {
-        for (long seed = 0; seed < STATES; seed++) {
+        for (long seed = 0; seed < Seeds.count(STATES); seed++) {
             var random = new SplittableRandom(seed);
             var model = new StorageModel();
             model.classes.put("standard", DirectoryStorageClass.standard());

@@ -8,6 +8,8 @@ import dev.kaptan.client.meta.Condition;
 import dev.kaptan.controller.pods.PodDeletionOrder;
 import dev.kaptan.controller.pods.PodFixtures;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -168,12 +170,13 @@ class ReplicaPlannerTest {
     }
 
     /** From any state, executing the plans leaves nothing to plan. */
+    @Seeded
     @Test
     void convergesFromAnyStateInFewSteps() {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         var pool = randomPods(random, 3000); // shared, because building Pods is slow
-        for (int round = 0; round < 300; round++) {
+        for (int round = 0; round < Seeds.count(300); round++) {
             var owner = owner(random.nextInt(0, 1200), 0);
             Collections.shuffle(pool, random);
             var pods = new ArrayList<>(pool.subList(0, random.nextInt(0, 1200)));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.ResourceClaimPatcher;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -57,9 +59,10 @@ class ResourceClaimPlanTest {
         return changed.build();
     }
 
+    @Seeded
     @Test
     void deallocatesNoDeviceInUseAndConvergesInOneRound() {
-        for (int seed = 0; seed < 5_000; seed++) {
+        for (int seed = 0; seed < Seeds.count(5_000); seed++) {
             var random = new SplittableRandom(seed);
             var claim =
                     claim(

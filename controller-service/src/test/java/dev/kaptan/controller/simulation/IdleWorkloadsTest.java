@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 
-@Tag("robustness")
+@Tag("nightly")
 class IdleWorkloadsTest {
     private static final int CRON_JOBS = 1000;
     private static final long QUIET_MILLIS = 200;

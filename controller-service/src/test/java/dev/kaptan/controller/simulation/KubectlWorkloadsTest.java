@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests common workload commands with the real kubectl. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "kubectlInstalled",
         disabledReason = "needs kubectl; tools/install-test-tools installs it")

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -223,9 +225,10 @@ class SnapshotPlannerTest {
     }
 
     /** For any changes in any order, planning converges and nothing is leaked. */
+    @Seeded
     @Test
     void leaksNothingForAnySequenceOfChanges() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < Seeds.count(300); seed++) {
             var random = new SplittableRandom(seed);
             var world = new SnapshotModel();
             world.snapshotClass("keep", NodeDirectoryClient.DRIVER, "Retain", false);

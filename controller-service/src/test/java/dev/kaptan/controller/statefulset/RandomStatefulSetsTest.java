@@ -4,6 +4,9 @@ import static dev.kaptan.controller.pods.PodFixtures.NOW;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 
@@ -27,9 +30,10 @@ class RandomStatefulSetsTest {
                     "succeeded",
                     "ready terminating");
 
+    @Seeded
     @Test
     void everySetConvergesToItsReplicasAndRevision() {
-        for (int seed = 0; seed < 1000; seed++) {
+        for (int seed = 0; seed < Seeds.count(1000); seed++) {
             var random = new SplittableRandom(seed);
             boolean parallel = random.nextBoolean();
             int replicas = random.nextInt(6);

@@ -42,7 +42,7 @@ class ExampleProjectsIT {
 
     /** The official client rejects a response with a field that is newer than its models. */
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void anOldOfficialClientWorksWithAnOldKubernetesVersion() throws Exception {
         PathUtils.copyDirectory(EXAMPLES.resolve("official-client"), project);
         var test = project.resolve("src/test/java/com/example/PodInformerTest.java");
@@ -65,7 +65,7 @@ class ExampleProjectsIT {
      * shows.
      */
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void theTutorialFindsItsBug() throws Exception {
         PathUtils.copyDirectory(EXAMPLES.resolve("java-operator-sdk"), project);
         var tutorial = Files.readString(Path.of("../../docs/tutorials/find-a-bug.md"));

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 
 /** Runs many test classes in parallel in one JVM, each with its own cluster. */
-@Tag("robustness")
+@Tag("nightly")
 class ManyClassesTest {
     private static final int CLASSES = Integer.getInteger("kaptan.junit.classes", 200);
     private static final int PARALLELISM = Integer.getInteger("kaptan.junit.at-once", 16);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,6 +47,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Tests the whole agent over HTTP, as API client and as server, with simulated containers. */
+@ResourceLock(AgentUnderTest.NODE)
 class AgentTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -85,13 +87,8 @@ class AgentTest {
     private static Pod await(String name, Predicate<Pod> condition) throws Exception {
         return Polling.await(SOON)
                 .until(
-                        () -> {
-                            var pod = api.pod(name);
-                            return pod != null && pod.getStatus() != null && condition.test(pod)
-                                    ? pod
-                                    : null;
-                        },
-                        Objects::nonNull);
+                        () -> api.pod(name),
+                        pod -> pod != null && pod.getStatus() != null && condition.test(pod));
     }
 
     private static boolean isRunning(Pod pod) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -42,6 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Tests that the agent follows the conditions of now: a backoff ends as soon as its cause may be
  * gone, and defaults are those of the Node.
  */
+@ResourceLock(AgentUnderTest.NODE)
 class ChangedConditionsTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration BEFORE_THE_BACKOFF_ENDS =

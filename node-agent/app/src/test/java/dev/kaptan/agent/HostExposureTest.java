@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,7 @@ import java.time.Clock;
 import java.time.Duration;
 
 /** Tests that Pods do not reach the host by accident, and the host's users do not reach Pods. */
+@ResourceLock(AgentUnderTest.NODE)
 class HostExposureTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String IMAGE = "busybox:1.36";

@@ -11,6 +11,7 @@ import dev.kaptan.testing.Polling;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Tests that the whole agent updates a mounted ConfigMap long before its periodic refresh. */
+@Tag("nightly")
 class MountedConfigMapTest {
     @Test
     void aChangeReachesTheVolumeOfARunningPod(@TempDir Path directory) throws Exception {

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 /** Tests the node status that a restarted agent reports. */
+@ResourceLock(AgentUnderTest.NODE)
 class NodeReportTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String LONG_AGO = "2020-01-01T00:00:00Z";

@@ -19,6 +19,7 @@ import dev.kaptan.testing.Polling;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tests the whole agent with Docker and the host's cgroups. */
+@Tag("nightly")
 class PodCgroupIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String POD_CIDR = "10.199.7.0/24";

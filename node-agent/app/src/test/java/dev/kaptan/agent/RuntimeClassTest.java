@@ -17,12 +17,14 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 
 /** Tests a Pod whose RuntimeClass is missing at first and is created later. */
+@ResourceLock(AgentUnderTest.NODE)
 class RuntimeClassTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -44,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /** Tests the whole agent with SPDY/3.1 and WebSocket clients. */
+@ResourceLock(AgentUnderTest.NODE)
 class StreamsTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

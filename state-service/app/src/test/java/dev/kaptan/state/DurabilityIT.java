@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 /**
  * Kills the service process (SIGKILL) under write load, with snapshots and log purges in between.
  */
-@Tag("robustness")
+@Tag("nightly")
 class DurabilityIT {
 
     private static final int CLIENTS = 8;

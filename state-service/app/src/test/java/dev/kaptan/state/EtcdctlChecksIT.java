@@ -21,7 +21,7 @@ import java.nio.file.Path;
  * neither etcdctl release uses the given CA or client certificate for metrics, so the check also
  * fails against etcd with TLS.
  */
-@Tag("robustness")
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlChecksIT {
 

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs etcdctl against the full service over mutual TLS. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "isOnPath",
         disabledReason = "there is no etcdctl on the PATH (Debian: etcd-client)")

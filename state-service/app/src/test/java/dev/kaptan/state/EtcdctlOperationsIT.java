@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs operator commands of both etcdctl releases against a single member. */
-@Tag("robustness")
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlOperationsIT {
 

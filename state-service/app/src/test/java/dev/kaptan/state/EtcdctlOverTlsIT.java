@@ -19,7 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Runs etcdctl against the full service with a server certificate but no client CA. */
-@Tag("robustness")
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlOverTlsIT {
 

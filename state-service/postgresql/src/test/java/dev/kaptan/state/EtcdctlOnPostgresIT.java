@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs the same etcdctl commands against the PostgreSQL engine. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "isOnPath",
         disabledReason = "there is no etcdctl on the PATH (Debian: etcd-client)")

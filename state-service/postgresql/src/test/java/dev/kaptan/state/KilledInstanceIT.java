@@ -30,7 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Runs two instance processes on one database and kills one (SIGKILL) under write load. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsPostgres
 class KilledInstanceIT {
 

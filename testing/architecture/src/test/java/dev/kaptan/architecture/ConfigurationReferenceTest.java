@@ -2,6 +2,7 @@ package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.build.SourceTree;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,8 @@ class ConfigurationReferenceTest {
             | `KAPTAN_HEAP` | Heap limit, if `memory` is not set |
             | `KAPTAN_PASSPHRASE` | Passphrase of the Secrets in an [export](../how-to/clone.md) |
             | `KAPTAN_LOGGING_FORMAT` | Log format, if `logging-format` is not set |
-            | `KAPTAN_NO_AOT` | If not empty, the AOT cache that speeds up starts is not used |
+            | `KAPTAN_NO_AOT` | If not empty, the [startup caches](../how-to/install.md#startup-caches) are not created |
+            | `CI` | Unless empty, `0` or `false`, only `kaptan create-cache` creates them |
             | `KAPTAN_ENVTEST_CONTROLLERS` | Adds [controllers](../how-to/envtest.md#add-controllers-and-pods) to the API server of `kaptan envtest`: `true` for garbage collection and namespace deletion, `all`, or their names |
             | `KAPTAN_TIERED` | Highest JIT tier, from 1 to 4. The default is 4 |
             | `KAPTAN_GC_LOG` | If set, a cluster of the [native executable](../how-to/native.md) writes each garbage collection to `logs/stdout.log` |
@@ -68,7 +70,7 @@ class ConfigurationReferenceTest {
             | `DOCKER_HOST`, `DOCKER_CONTEXT`, `DOCKER_CONFIG` | Select the [Docker engine](../how-to/container-engine.md), as for the `docker` command |
             | `BROWSER` | Program with which `kaptan login` opens the provider's page |
             | `KUBECONFIG` | File that `kaptan kubeconfig --merge` changes |
-            | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the AOT cache |
+            | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the startup caches |
             | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE`, `SSL_CERT_DIR` | [Proxy settings](../how-to/corporate-proxy.md) |
             | `MANAGEMENT_OPENTELEMETRY_TRACING_EXPORT_OTLP_ENDPOINT` | [Trace collector](../how-to/traces.md) |
 

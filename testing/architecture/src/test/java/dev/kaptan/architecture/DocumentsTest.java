@@ -3,6 +3,8 @@ package dev.kaptan.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.kaptan.build.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +29,7 @@ class DocumentsTest {
     private static final Pattern TEST_NAME =
             Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+)\\)");
-    private static final Pattern SAVED_KUBECONFIG = Pattern.compile("(.*kubeconfig.* > .*)");
+    private static final Pattern SAVED_KUBECONFIG = Pattern.compile("(?m)^(.*kubeconfig.* > .*)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md)");
 

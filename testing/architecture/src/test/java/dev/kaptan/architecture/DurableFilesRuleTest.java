@@ -32,7 +32,7 @@ class DurableFilesRuleTest {
 
     /** The store has its own checksummed formats and crash tests. The others are not shipped. */
     private static final Pattern OUT_OF_SCOPE =
-            Pattern.compile("dev.kaptan.(state|robustness|api.model.generator|testing)\\..*");
+            Pattern.compile("dev.kaptan.(build|state|robustness|api.model.generator|testing)\\..*");
 
     private static final String KERNEL = "writes to /proc, /sys or a cgroup";
     private static final String LOG = "writes or rotates a log";
@@ -48,6 +48,7 @@ class DurableFilesRuleTest {
                     entry("DirectPrivilegedHostAccess", KERNEL),
                     entry("BridgeDevice", KERNEL),
                     entry("HostIpv6", KERNEL),
+                    entry("LinuxPlatform", KERNEL),
                     entry("SubordinateIds", KERNEL),
                     entry("OomScores", KERNEL),
                     entry("AuditLogBackend", LOG),

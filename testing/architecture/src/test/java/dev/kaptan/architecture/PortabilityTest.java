@@ -2,6 +2,8 @@ package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.build.SourceTree;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -52,6 +54,7 @@ class PortabilityTest {
         }
         assertThat(programs)
                 .filteredOn(program -> !program.startsWith("${jdk.bin}"))
-                .containsExactly("touch");
+                .isNotEmpty()
+                .allMatch(script -> script.contains("/../tools/"));
     }
 }

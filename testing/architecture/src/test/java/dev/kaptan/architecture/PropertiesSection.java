@@ -1,5 +1,7 @@
 package dev.kaptan.architecture;
 
+import dev.kaptan.build.SourceTree;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;

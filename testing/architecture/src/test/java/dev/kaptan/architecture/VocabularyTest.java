@@ -2,6 +2,8 @@ package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.build.SourceTree;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

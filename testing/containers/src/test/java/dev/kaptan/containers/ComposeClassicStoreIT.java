@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** {@link ComposeSmokeIT} on an engine without the containerd image store. */
-@Tag("robustness")
+@Tag("nightly")
 class ComposeClassicStoreIT {
 
     @Test

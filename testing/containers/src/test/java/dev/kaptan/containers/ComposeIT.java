@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  * There are two controller and two scheduler processes, each pair with one leader. Any process may
  * be killed.
  */
-@Tag("robustness")
+@Tag("nightly")
 @ExtendWith(DesktopExtension.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ComposeIT {

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Signs in through the real Keycloak of the Compose profile, in Chromium. */
-@Tag("robustness")
+@Tag("nightly")
 @ExtendWith(DesktopExtension.class)
 class ComposeKeycloakIT {
 

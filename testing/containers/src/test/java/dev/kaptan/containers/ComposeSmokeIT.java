@@ -22,7 +22,7 @@ class ComposeSmokeIT {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void aDualStackClusterServesAnIpv6Service(SimulatedDesktop desktop) throws IOException {
         var variables = new HashMap<>(ComposeCluster.SHORT_BUILD);
         variables.put("COMPOSE_FILE", "docker-compose.yml:cli/compose/dual-stack.yml");

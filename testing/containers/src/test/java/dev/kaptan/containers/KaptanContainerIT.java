@@ -115,7 +115,7 @@ class KaptanContainerIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aProgramOnJava17ReachesAService(SimulatedDesktop desktop, @TempDir Path project)
             throws IOException {
         var java = OlderJavaHomes.of("17").resolve("bin/java");
@@ -145,7 +145,7 @@ class KaptanContainerIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aRejectedManifestFailsTheStartWithItsFile(@TempDir Path directory) throws IOException {
         Files.writeString(
                 directory.resolve("bad.yaml"),

@@ -61,7 +61,7 @@ class IpFamiliesTest {
     @TempDir private Path directory;
 
     @ParameterizedTest
-    @Tag("robustness")
+    @Tag("nightly")
     @ValueSource(strings = {"10.96.0.0/16,fd00:10:96::/112", "fd00:10:96::/112,10.96.0.0/16"})
     void aDualStackServerHasUpstreamsResults(String ranges) throws Exception {
         var differences = new ArrayList<Difference>();

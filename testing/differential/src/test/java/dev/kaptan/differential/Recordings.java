@@ -33,8 +33,7 @@ public final class Recordings {
         try {
             return Files.readAllLines(file(name)).stream().map(Json::parse).toList();
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "record it with -P integration -Dkaptan.rewrite=golden", e);
+            throw new UncheckedIOException("record it with -P nightly -Dkaptan.rewrite=golden", e);
         }
     }
 

@@ -2,10 +2,12 @@ package dev.kaptan.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
+@Tag("integration")
 class ConformanceSuiteTest {
 
     @Test

@@ -15,6 +15,7 @@ import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.json.Json;
@@ -40,7 +41,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** An API server on the in-memory store, with request helpers. */
 final class TestServer implements AutoCloseable {
@@ -55,7 +59,39 @@ final class TestServer implements AutoCloseable {
     }
 
     TestServer(Clock clock) {
-        this(clock, new InMemoryKeyValueStore(clock));
+        this(clock, DefaultRoles.store(clock));
+    }
+
+    /**
+     * Creating the default roles and bindings is most of a start, so a first server does it for the
+     * others.
+     */
+    private static final class DefaultRoles {
+        static final Map<String, byte[]> ENTRIES = bootstrap();
+
+        private static Map<String, byte[]> bootstrap() {
+            try (var first =
+                    new TestServer(
+                            Clock.systemUTC(), new InMemoryKeyValueStore(Clock.systemUTC()))) {
+                return first.store.list("/registry/", null, 0, 0).entries().stream()
+                        .filter(entry ->
+                                entry.key().matches("/registry/(cluster)?role(binding)?s/.*"))
+                        .collect(Collectors.toMap(Entry::key, DefaultRoles::withOwnUid));
+            }
+        }
+
+        /** Each server generates the same sequence of UIDs. */
+        private static byte[] withOwnUid(Entry entry) {
+            var object = Json.parseObject(entry.value());
+            object.withObject("metadata").put("uid", UUID.randomUUID().toString());
+            return object.toString().getBytes(UTF_8);
+        }
+
+        static KeyValueStore store(Clock clock) {
+            var store = new InMemoryKeyValueStore(clock);
+            ENTRIES.forEach((key, value) -> store.put(key, value, 0));
+            return store;
+        }
     }
 
     TestServer(Clock clock, KeyValueStore store) {
@@ -203,7 +239,7 @@ final class TestServer implements AutoCloseable {
             if (System.nanoTime() > end) {
                 throw new AssertionError("not ready: " + server.readiness());
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.kaptan.nativeimage.build.DeclaredReflection;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import picocli.CommandLine.Option;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.util.List;
 
+@Tag("integration")
 class DeclaredReflectionTest {
 
     private final TraceLines registry = new TraceLines();

@@ -8,6 +8,7 @@ import dev.kaptan.nativeimage.build.DeclaredReflection;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 
+@Tag("integration")
 class TraceTest {
 
     private static final Path METADATA = Path.of("src/main/metadata/reachability-metadata.json");

@@ -10,12 +10,14 @@ import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.state.client.StoreEndpoints;
+import dev.kaptan.testing.SharedRsaKeys;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.StandardEnvironment;
@@ -29,6 +31,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
+@ExtendWith(SharedRsaKeys.class)
 class ServiceSettingsTest {
 
     @TempDir static Path directory;

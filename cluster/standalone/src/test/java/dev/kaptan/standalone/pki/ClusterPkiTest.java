@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.testing.SharedRsaKeys;
 
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +26,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 
+@ExtendWith(SharedRsaKeys.class)
 class ClusterPkiTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

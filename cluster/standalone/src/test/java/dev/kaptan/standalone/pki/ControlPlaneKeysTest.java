@@ -3,7 +3,10 @@ package dev.kaptan.standalone.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.SharedRsaKeys;
+
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.charset.StandardCharsets;
@@ -14,6 +17,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 
+@ExtendWith(SharedRsaKeys.class)
 class ControlPlaneKeysTest {
 
     private static final SecureRandom RANDOM = new SecureRandom();

@@ -10,8 +10,10 @@ import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.testing.SharedRsaKeys;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 
+@ExtendWith(SharedRsaKeys.class)
 class StoreComponentTest {
 
     private @TempDir Path directory;

@@ -147,7 +147,7 @@ class ExplorationTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void anOutcomeThatVariesIsReportedUnlessTheFieldIsIgnored() {
         var runs = new AtomicInteger();
         var exploration =
@@ -163,7 +163,7 @@ class ExplorationTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void anOperatorThatNeverSettlesIsShownWithItsWrites() {
         var counter = new AtomicInteger();
         var exploration =
@@ -184,7 +184,7 @@ class ExplorationTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("nightly")
     void aWriteThatTheFirstRunMissedGetsItsFaults() {
         var runs = new AtomicInteger();
         var exploration =

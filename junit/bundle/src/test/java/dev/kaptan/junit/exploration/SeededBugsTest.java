@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-@Tag("robustness")
+@Tag("nightly")
 class SeededBugsTest {
 
     @ParameterizedTest

@@ -15,6 +15,8 @@ import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.protobuf.ProtobufEncoder;
 import dev.kaptan.api.model.table.TableConverter;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -30,6 +32,7 @@ class EveryKindTest {
 
     private static final int SEEDS = 60;
 
+    @Seeded
     @TestFactory
     Stream<DynamicTest> decodesDefaultsValidatesAndPrintsAnyWellTypedObject() {
         return BuiltInKinds.kinds().all().stream()
@@ -40,7 +43,7 @@ class EveryKindTest {
     }
 
     private static void check(Kind kind) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = 0; seed < Seeds.count(SEEDS); seed++) {
             ObjectNode tree = new RandomObjects(seed).of(kind);
             String place = "%s, seed %d: %s".formatted(kind.kind(), seed, tree);
             ObjectNode object = decoded(kind, Json.bytes(tree));

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.CostExceededException;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +22,7 @@ class ExpressionFuzzTest {
 
     private static final ExpressionEnvironment EMPTY_ENVIRONMENT =
             new ExpressionEnvironment(Map.of());
-    private static final int ROUNDS = Integer.getInteger("kaptan.fuzz.rounds", 3_000);
+    private static final int ROUNDS = Integer.getInteger("kaptan.fuzz.rounds", Seeds.count(3_000));
 
     /** A fixed seed, so that a new finding does not break an unrelated build. */
     private static final long SEED = Long.getLong("kaptan.fuzz.seed", 1);
@@ -60,6 +62,7 @@ class ExpressionFuzzTest {
                     "é",
                     "\ud83d");
 
+    @Seeded
     @Test
     void mutatedExpressionsYieldAValueOrAnError() {
         var random = new SplittableRandom(SEED);

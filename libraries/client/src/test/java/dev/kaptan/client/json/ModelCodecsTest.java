@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.api.model.node.v1alpha1.RuntimeClass;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,7 @@ class ModelCodecsTest {
 
     /** These are the settings of the informers and of the Pod template hash. */
     @Test
+    @Tag("nightly")
     void followsTheMappersNullHandlingAndOrder() throws Exception {
         for (var nulls :
                 List.of(

@@ -163,7 +163,7 @@ class DirectoryCopierTest {
 
     /** More than a table in the heap once took, and a file with as many names as ext4 allows. */
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void copiesManyHardLinks() throws Exception {
         var popular = Files.createFile(source.resolve("popular"));
         var store = Files.createDirectory(source.resolve("s".repeat(200)));

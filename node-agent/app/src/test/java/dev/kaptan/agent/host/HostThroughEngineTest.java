@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Tests an agent that runs in a container, as in the Compose cluster. */
 @EnabledOnOs(OS.LINUX)
+@ResourceLock(AgentUnderTest.NODE)
 class HostThroughEngineTest {
 
     /** A host that lacks all network configuration programs. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -26,6 +27,7 @@ import java.util.List;
 
 /** Tests Ingresses in two namespaces that claim the same host. */
 @EnabledOnOs(OS.LINUX)
+@ResourceLock(AgentUnderTest.NODE)
 class IngressConflictTest {
 
     @Test

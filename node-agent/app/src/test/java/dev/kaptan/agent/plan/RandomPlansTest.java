@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -90,9 +92,10 @@ class RandomPlansTest {
         };
     }
 
+    @Seeded
     @Test
     void executingAPlanLeavesNothingToPlan() {
-        for (long seed = 0; seed < STATES; seed++) {
+        for (long seed = 0; seed < Seeds.count(STATES); seed++) {
             var podRuntime = world(new SplittableRandom(seed));
             // Each started sidecar unblocks the next container, so each needs its own plan.
             for (int round = 0; round < 4; round++) {
@@ -109,9 +112,10 @@ class RandomPlansTest {
         }
     }
 
+    @Seeded
     @Test
     void neverStartsAnythingInATerminalOrDeletedPod() {
-        for (long seed = 0; seed < STATES; seed++) {
+        for (long seed = 0; seed < Seeds.count(STATES); seed++) {
             var podRuntime = world(new SplittableRandom(seed));
             if (!(podRuntime.view().lifetime() instanceof PodLifecycleState.Active)) {
                 PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);
@@ -123,9 +127,10 @@ class RandomPlansTest {
         }
     }
 
+    @Seeded
     @Test
     void aContainerRunsAtMostOnceAtATime() {
-        for (long seed = 0; seed < STATES; seed++) {
+        for (long seed = 0; seed < Seeds.count(STATES); seed++) {
             var podRuntime = world(new SplittableRandom(seed));
             for (int round = 0; round < 4; round++) {
                 PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);
@@ -136,9 +141,10 @@ class RandomPlansTest {
         }
     }
 
+    @Seeded
     @Test
     void noMainContainerRunsBeforeAllInitContainersHaveSucceeded() {
-        for (long seed = 0; seed < STATES; seed++) {
+        for (long seed = 0; seed < Seeds.count(STATES); seed++) {
             var podRuntime = new FakePodRuntime(pod(new SplittableRandom(seed)));
             for (int round = 0; round < 4; round++) {
                 PodActionPlanner.plan(podRuntime.view()).steps().forEach(podRuntime::execute);

@@ -13,6 +13,8 @@ import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -155,9 +157,10 @@ class AllocationManagerTest {
                 .isEqualTo(new ComputeResourceAmounts(900, 500, 0, Map.of()));
     }
 
+    @Seeded
     @Test
     void neverAllocatesMoreThanTheNodeHas() {
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed = 0; seed < Seeds.count(100); seed++) {
             var random = new SplittableRandom(seed);
             pods.clear();
             for (int i = 0; i < 5; i++) {

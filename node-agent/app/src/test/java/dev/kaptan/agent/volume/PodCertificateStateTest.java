@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodCertificateProjectionBuilder;
 import io.fabric8.kubernetes.api.model.certificates.v1.PodCertificateRequestStatusBuilder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +91,7 @@ class PodCertificateStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA3072", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519"})
+    @Tag("nightly")
     void theRequestOfEachKeyTypeHasAValidSignature(String type) throws Exception {
         String pem =
                 PemBlock.of("CERTIFICATE REQUEST", PodKey.generate(type).certificateRequest())

@@ -22,7 +22,7 @@ class ChannelBudgetTest {
 
     /** The process needs a limit of about 11,000 open files. */
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void tenThousandHalfOpenConnectionsDoNotBlockRequests() throws Exception {
         assertServesDespiteHalfOpen(10_000);
     }

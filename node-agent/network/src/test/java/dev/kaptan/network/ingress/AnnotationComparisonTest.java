@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * Puts each of nginx's own variables into each annotation that takes variables, and compares the
  * result with that of the directive which ingress-nginx makes of the annotation.
  */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class AnnotationComparisonTest {
 
     private static final String PATH = "/(shop|blog)/(.*)";

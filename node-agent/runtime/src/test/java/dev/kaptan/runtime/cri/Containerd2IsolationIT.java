@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 @NeedsNewestEngines
-@Tag("robustness")
+@Tag("nightly")
 class Containerd2IsolationIT extends IsolationContract {
 
     private static TestContainerd containerd;

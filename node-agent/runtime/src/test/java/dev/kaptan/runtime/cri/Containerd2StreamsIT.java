@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
-@Tag("extended")
+@Tag("nightly")
 class Containerd2StreamsIT extends StreamsContract {
 
     private static TestContainerd containerd;

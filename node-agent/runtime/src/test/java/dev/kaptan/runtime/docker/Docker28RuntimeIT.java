@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
-@Tag("extended")
+@Tag("nightly")
 class Docker28RuntimeIT extends ContainerRuntimeContract {
 
     private static TestDockerEngine dockerd;

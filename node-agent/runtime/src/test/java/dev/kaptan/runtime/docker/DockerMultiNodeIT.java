@@ -6,7 +6,7 @@ import dev.kaptan.runtime.NodeUnderTest;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("extended")
+@Tag("nightly")
 class DockerMultiNodeIT extends MultiNodeContract {
 
     private DockerTestNode node;

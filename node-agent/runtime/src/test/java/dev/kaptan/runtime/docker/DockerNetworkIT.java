@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Tests the network of nodes that share a Docker engine. */
-@Tag("extended")
+@Tag("nightly")
 class DockerNetworkIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

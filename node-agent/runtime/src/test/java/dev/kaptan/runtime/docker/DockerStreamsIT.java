@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-@Tag("extended")
+@Tag("nightly")
 class DockerStreamsIT extends StreamsContract {
 
     private static final int KILLED = 137;

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 @NeedsNewestEngines
-@Tag("robustness")
+@Tag("nightly")
 class PodmanIsolationIT extends IsolationContract {
 
     private static TestDockerEngine podman;

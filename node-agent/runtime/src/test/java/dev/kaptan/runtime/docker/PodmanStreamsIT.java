@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
-@Tag("robustness")
+@Tag("nightly")
 class PodmanStreamsIT extends StreamsContract {
 
     private static TestDockerEngine podman;

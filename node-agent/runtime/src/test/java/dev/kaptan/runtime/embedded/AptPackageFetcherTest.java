@@ -30,7 +30,7 @@ class AptPackageFetcherTest {
 
     /** An interrupted download resumes months later, when the mirror has another release. */
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void ignoresPackagesOfAnOlderRelease(@TempDir Path directory) throws Exception {
         assumeThat(TestEngine.canRun() && AptPackageFetcher.available())
                 .as("needs root and apt")

@@ -19,8 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests network tools and engine updates with the real apt and a mirror on loopback. */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class FetchedPackagesTest {
 
     /** With an epoch and a plus sign, which file names encode differently. */

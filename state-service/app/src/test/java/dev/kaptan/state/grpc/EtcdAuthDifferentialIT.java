@@ -44,7 +44,7 @@ import java.util.concurrent.TimeUnit;
  * Sends the same random user and role requests to this store and to etcd 3.5, and compares the
  * responses.
  */
-@Tag("robustness")
+@Tag("nightly")
 class EtcdAuthDifferentialIT {
 
     private static final int REQUESTS = 400;

@@ -41,7 +41,7 @@ import java.util.concurrent.TimeUnit;
  * Sends the same random requests to this store and to etcd 3.5. All responses and errors must be
  * equal, except for the member ID.
  */
-@Tag("robustness")
+@Tag("nightly")
 class EtcdDifferentialIT {
 
     private static final int REQUESTS = 600;

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Tests what etcdctl, whose watches require a leader, prints when there is none. */
-@Tag("robustness")
+@Tag("nightly")
 @Timeout(60)
 class EtcdctlWithoutLeaderIT {
 

@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tests the clients of one member, as follower and as leader, when the other two members go away.
  */
-@Tag("robustness")
+@Tag("nightly")
 class IsolatedMemberTest {
 
     @TempDir private Path directory;

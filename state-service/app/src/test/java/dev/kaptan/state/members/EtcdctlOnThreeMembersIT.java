@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Runs etcdctl against each member of a three-member cluster. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.state.Etcdctl#bothInstalled",
         disabledReason = "no etcdctl 3.4 and 3.5; tools/install-test-tools installs them")

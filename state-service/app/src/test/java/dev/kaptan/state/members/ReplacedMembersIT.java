@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * Tests members that return with the same host name but a new IP address, as StatefulSet Pods do.
  * Connections to the old address get no response and are not refused.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "127.0.0.2 is a loopback address on Linux only")
 @Timeout(600)
 class ReplacedMembersIT {

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 /**
  * Tests that processes and clients outside the cluster are rejected and do not disturb any member.
  */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "dev.kaptan.state.Etcdctl#bothInstalled",
         disabledReason = "no etcdctl 3.4 and 3.5; tools/install-test-tools installs them")

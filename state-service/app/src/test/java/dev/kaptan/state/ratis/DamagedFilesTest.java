@@ -25,7 +25,7 @@ import java.util.SplittableRandom;
  * Corrupts one file of a killed member. The member must then start with its old data or report the
  * corrupt file. {@code -Dkaptan.seed=S -Dkaptan.trials=N} repeats a run.
  */
-@Tag("robustness")
+@Tag("nightly")
 class DamagedFilesTest {
 
     private static final int TRIALS = Integer.getInteger("kaptan.trials", 25);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
-@Tag("robustness")
+@Tag("nightly")
 class FiveMembersTest {
 
     @TempDir private Path directory;

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 /**
  * Tests a log on its own file system that the test fills up. Skipped if mounting is not permitted.
  */
-@Tag("robustness")
+@Tag("nightly")
 @Timeout(120)
 class FullDiskTest {
 

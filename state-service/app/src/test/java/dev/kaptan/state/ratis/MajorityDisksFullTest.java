@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tests three members with one file system each, where the followers' file systems fill up. */
-@Tag("robustness")
+@Tag("nightly")
 @Timeout(180)
 class MajorityDisksFullTest {
 

@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Adds and removes members while entries are appended. Trap numbers refer to the design document.
  */
-@Tag("robustness")
+@Tag("nightly")
 class MembershipTest {
 
     private static final String LARGE = "x".repeat(100_000);

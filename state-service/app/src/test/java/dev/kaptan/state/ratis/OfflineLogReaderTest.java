@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests recovery after two of three members are permanently lost. */
-@Tag("robustness")
+@Tag("nightly")
 class OfflineLogReaderTest {
 
     private static final String PADDING = "x".repeat(2_000);

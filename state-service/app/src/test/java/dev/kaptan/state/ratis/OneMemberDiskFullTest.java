@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /** Tests three members, of which c has its own file system that the test fills up. */
-@Tag("robustness")
+@Tag("nightly")
 @Timeout(180)
 class OneMemberDiskFullTest {
 

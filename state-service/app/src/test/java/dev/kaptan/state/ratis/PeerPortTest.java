@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The peer port is closed in a cluster of one member, so the listener contract does not see it. */
-@Tag("robustness")
+@Tag("nightly")
 class PeerPortTest {
 
     @Test

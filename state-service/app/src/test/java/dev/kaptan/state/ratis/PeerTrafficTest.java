@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Tests the peer traffic counters. */
-@Tag("robustness")
+@Tag("nightly")
 class PeerTrafficTest {
 
     private static final int ENTRIES = 30;

@@ -24,7 +24,7 @@ import java.util.List;
  * Tests running members that get a new peer URL and are restarted there, while the other members'
  * settings stay unchanged.
  */
-@Tag("robustness")
+@Tag("nightly")
 class PeerUrlUpdateTest {
 
     private static final List<String> NAMES = List.of("a", "b", "c");

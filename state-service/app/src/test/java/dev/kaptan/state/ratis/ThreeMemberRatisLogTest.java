@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Runs the contract on one of three members. The other two keep running while it restarts. */
-@Tag("robustness")
+@Tag("nightly")
 class ThreeMemberRatisLogTest extends ReplicatedLogContract {
 
     @TempDir private Path directory;

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Tests the responses of each of three members, and the behavior when one fails. */
-@Tag("robustness")
+@Tag("nightly")
 class ThreeMembersTest {
 
     @TempDir private Path directory;

@@ -22,7 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Tests that startup cost depends on the size of the data, not on the number of past changes. */
-@Tag("robustness")
+@Tag("nightly")
 class RestartOnRatisTest {
 
     private static final int KEYS = 20;

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Tests what a restarted member of three may serve before it has caught up with the others. */
-@Tag("robustness")
+@Tag("nightly")
 class RestartedMemberTest {
 
     private static final byte[] KEY = bytes("k");

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs the contract on one of three members. The other two keep running while it restarts. */
-@Tag("robustness")
+@Tag("nightly")
 class StateStoreOnThreeMembersTest extends StateStoreContract {
 
     @TempDir private Path directory;

@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Kills the database under load and restarts it. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsPostgres
 class DatabaseLossIT {
 

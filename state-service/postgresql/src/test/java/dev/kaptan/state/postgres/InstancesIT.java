@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Tests several instances on one database. */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsPostgres
 class InstancesIT {
 

@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
 
 /**
  * Skips a test, stating the reason, if there is no container engine or PostgreSQL image. CI fails
- * on any skipped test ({@code tools/none-skipped}).
+ * on any skipped test ({@code tools/test-report}).
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

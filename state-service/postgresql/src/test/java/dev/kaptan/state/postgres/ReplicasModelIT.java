@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Sends random commands to two instances and to a reference store without a database. Their results
  * and contents must match, as must what a third instance loads from the tables.
  */
-@Tag("robustness")
+@Tag("nightly")
 @NeedsPostgres
 class ReplicasModelIT {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.util.List;
 
-@Tag("robustness")
+@Tag("nightly")
 @NeedsPostgres
 class StateStoreOnPostgresIT extends StateStoreContract {
 

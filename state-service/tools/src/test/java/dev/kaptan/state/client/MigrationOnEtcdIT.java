@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Migrates from Kaptan's store to etcd 3.5 and back into a fresh Kaptan store. */
-@Tag("robustness")
+@Tag("nightly")
 class MigrationOnEtcdIT {
 
     private static final Path ETCD =

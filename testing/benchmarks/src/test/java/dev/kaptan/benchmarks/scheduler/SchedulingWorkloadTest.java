@@ -3,10 +3,12 @@ package dev.kaptan.benchmarks.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.IntStream;
 
+@Tag("integration")
 class SchedulingWorkloadTest {
 
     @Test

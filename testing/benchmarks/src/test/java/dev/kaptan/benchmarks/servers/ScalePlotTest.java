@@ -2,11 +2,13 @@ package dev.kaptan.benchmarks.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 
+@Tag("integration")
 class ScalePlotTest {
 
     @Test

@@ -5,10 +5,12 @@ import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
+@Tag("integration")
 class TargetTableTest {
 
     @Test

@@ -29,8 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs all cases on both servers. */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class LiveCrdTest {
 
     private static final int REPEATS = 5;

@@ -43,7 +43,7 @@ class RecordedCrdTest {
         List<CrdCase> cases = suite.cases().stream().filter(CrdCase::recorded).toList();
         List<JsonNode> recording = Recordings.read(suite.name().replace(' ', '/'));
         assertThat(recording.stream().map(line -> line.get(0).asString()))
-                .as("the recorded cases; record them with -P integration -Dkaptan.rewrite=golden")
+                .as("the recorded cases; record them with -P nightly -Dkaptan.rewrite=golden")
                 .containsExactlyElementsOf(cases.stream().map(CrdCase::name).toList());
 
         List<JsonNode> expected = recording.stream().map(line -> line.get(1)).toList();

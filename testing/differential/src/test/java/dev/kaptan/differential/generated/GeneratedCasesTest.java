@@ -32,7 +32,7 @@ class GeneratedCasesTest {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void allHaveUpstreamsResults() throws Exception {
         var seen = new HashSet<>();
         compare(

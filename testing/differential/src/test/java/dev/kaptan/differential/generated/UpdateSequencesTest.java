@@ -77,7 +77,7 @@ class UpdateSequencesTest {
     }
 
     @Test
-    @Tag("robustness")
+    @Tag("nightly")
     void kaptanHasUpstreamsResults(@TempDir Path directory) throws Exception {
         var differences = new ArrayList<Difference>();
         try (var upstream = UpstreamControlPlane.start(directory);

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * Runs the scenarios on upstream's kubelet and records their outcomes. It fails if the agent
  * differs in memory, and names the smallest generated scenario that still does.
  */
-@Tag("robustness")
+@Tag("nightly")
 class KubeletComparisonTest {
     /** A busy kubelet is late, or merges two statuses. A real difference shows in each attempt. */
     private static final int ATTEMPTS = Integer.getInteger("kaptan.node.attempts", 3);

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
  * Compares the node of {@code kaptan up}, on each engine, with what the kubelet did in each
  * scenario. Its periodic syncs are off, so a change that the agent misses is a difference.
  */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class LiveNodeTest {
     /** On a busy host, a delay may fall into another class. */
     private static final int ATTEMPTS = Integer.getInteger("kaptan.node.attempts", 3);

@@ -79,9 +79,13 @@ record NodeScenario(String file, String title, boolean needsEngine, List<NodeSte
      * whose names contain a match of {@code -Dkaptan.scenarios}.
      */
     static List<NodeScenario> selected() {
+        return selected(KubeletRecordings.COMMITTED_SEEDS);
+    }
+
+    /** The same, with so many generated scenarios unless the property names others. */
+    static List<NodeScenario> selected(int generated) {
         var selected = Pattern.compile(System.getProperty("kaptan.scenarios", ""));
-        var seeds =
-                System.getProperty("kaptan.node.seeds", "1-" + KubeletRecordings.COMMITTED_SEEDS);
+        var seeds = System.getProperty("kaptan.node.seeds", "1-" + generated);
         var range = seeds.split("-");
         return Stream.concat(
                         written().stream(),

@@ -3,6 +3,8 @@ package dev.kaptan.differential.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.differential.AcceptedDifferences;
+import dev.kaptan.testing.Seeded;
+import dev.kaptan.testing.Seeds;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,9 +35,10 @@ class RecordedNodeTest {
         node.close();
     }
 
+    @Seeded
     @TestFactory
     Stream<DynamicTest> everyDifferenceHasAStatedReason() {
-        return NodeScenario.selected().stream()
+        return NodeScenario.selected(Seeds.count(KubeletRecordings.COMMITTED_SEEDS)).stream()
                 .filter(scenario -> !scenario.needsEngine())
                 .map(scenario ->
                         DynamicTest.dynamicTest(

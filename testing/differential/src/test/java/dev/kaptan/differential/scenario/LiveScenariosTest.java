@@ -15,8 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Compares Kaptan's controllers and scheduler with upstream's in all scenarios. */
-@Tag("integration")
-@Tag("extended")
+@Tag("nightly")
 class LiveScenariosTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int ATTEMPTS = 3;

@@ -2,11 +2,13 @@ package dev.kaptan.robustness.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
 import java.util.List;
 
+@Tag("integration")
 class EngineUnderTestTest {
 
     private static MemberLaunchSpec launch(int databasePort) {

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Runs the contract against upstream etcd as a control. A test that etcd fails is wrong. */
-@Tag("robustness")
+@Tag("nightly")
 @EnabledIf(
         value = "isInstalled",
         disabledReason = "no etcd 3.5; tools/install-test-tools puts it there")

@@ -2,7 +2,7 @@ package dev.kaptan.robustness.contract;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("robustness")
+@Tag("nightly")
 class OneInstanceContractIT extends PostgresContract {
 
     OneInstanceContractIT() {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Runs the contract against the last-started of three members, which is rarely the leader. */
-@Tag("robustness")
+@Tag("nightly")
 class ThreeMembersContractIT extends StoreFixtureContract {
 
     @Override

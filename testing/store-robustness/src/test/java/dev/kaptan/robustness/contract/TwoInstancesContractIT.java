@@ -3,7 +3,7 @@ package dev.kaptan.robustness.contract;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the contract against the last-started of two instances, which is not the leader. */
-@Tag("robustness")
+@Tag("nightly")
 class TwoInstancesContractIT extends PostgresContract {
 
     TwoInstancesContractIT() {

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  * asserted, because they are meaningless on a busy host. {@code RobustnessIT} checks responses
  * under random faults; this test measures the cost of each fault.
  */
-@Tag("robustness")
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(900)
 class FaultsUnderLoadIT {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** A short version of the long-running {@code testing/store-robustness/run}. */
-@Tag("robustness")
+@Tag("nightly")
 class RobustnessIT {
 
     private static final long SEED = Long.getLong("kaptan.proof.seed", 2026);

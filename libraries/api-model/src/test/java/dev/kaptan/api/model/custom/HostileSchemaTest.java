@@ -8,6 +8,7 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,6 +87,7 @@ class HostileSchemaTest {
     }
 
     @Test
+    @Tag("nightly")
     void rejectsCombinatorsThatMultiply() {
         ObjectNode schema = Json.object().put("type", "array");
         ObjectNode items = schema.putObject("items").put("type", "integer");

@@ -11,6 +11,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /** Verifies that encoding a list item by item gives the same result as encoding it in one piece. */
+@Isolated
 class TranscodedListContentTest {
 
     private static final String ITEM =

@@ -9,9 +9,11 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cel.CelValidationRuleCompiler;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.lang.ref.WeakReference;
 
+@Isolated
 class CrdSchemaTest {
 
     private static final String SCHEMA =

@@ -1,10 +1,11 @@
-package dev.kaptan.architecture;
+package dev.kaptan.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,10 +18,9 @@ class SourceFileSizeTest {
     void noFileExceedsTheLineLimit() throws IOException {
         assertThat(SourceTree.javaFiles())
                 .isNotEmpty()
-                .allSatisfy(file ->
-                        assertThat(lines(file))
-                                .as("lines of " + file)
-                                .isLessThanOrEqualTo(MAX_LINES));
+                .filteredOn(file -> lines(file) > MAX_LINES)
+                .as("files over " + MAX_LINES + " lines")
+                .isEmpty();
     }
 
     @Test
@@ -49,7 +49,7 @@ class SourceFileSizeTest {
         try (var lines = Files.lines(file)) {
             return (int) lines.count();
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
         }
     }
 }

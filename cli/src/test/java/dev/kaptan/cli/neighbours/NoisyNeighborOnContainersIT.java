@@ -2,14 +2,13 @@ package dev.kaptan.cli.neighbours;
 
 import dev.kaptan.cli.it.NeedsEngine;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the noisy neighbor scenario on real containers, with ten times as many noisy clients. Runs
- * only when selected by name.
- */
+/** Runs the noisy neighbor scenario on real containers, with ten times as many noisy clients. */
 @NeedsEngine
-class NoisyNeighborOnContainers extends NoisyNeighborScenario {
+@Tag("nightly")
+class NoisyNeighborOnContainersIT extends NoisyNeighborScenario {
 
     @Override
     MultiTenantCluster start() {

@@ -7,16 +7,26 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
  * Tests an external containerd that uses the systemd cgroup driver. It needs systemd and cgroup v2,
- * so only {@code testing/vm/contract} runs it.
+ * which {@code testing/vm/contract} provides.
  */
-class CriSystemdDriverCheck {
+@Tag("nightly")
+@EnabledIf(value = "hasSystemdAndCgroup2", disabledReason = "runs with systemd and cgroup v2 only")
+class CriSystemdDriverIT {
+
+    static boolean hasSystemdAndCgroup2() {
+        return Files.isDirectory(Path.of("/run/systemd/system"))
+                && Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"));
+    }
 
     @Test
     void runsResizesAndMeasuresAContainerInASlice() throws Exception {

@@ -1,4 +1,4 @@
-package dev.kaptan.architecture;
+package dev.kaptan.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,31 +17,33 @@ import java.util.List;
 class VerifyChangesTest {
 
     private @TempDir Path tree;
+    private Checkout checkout;
 
     @BeforeEach
     void commitAProject() throws Exception {
-        write(".gitignore", "target/");
-        write(
+        checkout = new Checkout(tree);
+        checkout.write(".gitignore", "target/");
+        checkout.write(
                 "tools/verify-changes",
                 Files.readString(SourceTree.ROOT.resolve("tools/verify-changes")));
-        write("pom.xml", "<module>a</module>\n<module>b</module>\n<module>c</module>\n");
+        checkout.write("pom.xml", "<module>a</module>\n<module>b</module>\n<module>c</module>\n");
         var used = "other";
         for (var module : List.of("a", "b", "c")) {
-            write(
+            checkout.write(
                     module + "/pom.xml",
                     "<artifactId>kaptan%s</artifactId>\n"
                             .repeat(3)
                             .formatted("", "-" + module, "-" + used));
             for (var test : List.of("Fast", "Slow")) {
-                write("%1$s/src/test/java/%1$s/%2$s.java".formatted(module, test), "");
-                write(
+                checkout.write("%1$s/src/test/java/%1$s/%2$s.java".formatted(module, test), "");
+                checkout.write(
                         "%s/target/surefire-reports/%s.txt".formatted(module, test),
                         "Tests run: 1, Time elapsed: %s s -- in %s.%s\n"
                                 .formatted(test.equals("Slow") ? "10.5" : "2.9", module, test));
             }
             used = module;
         }
-        run(
+        checkout.run(
                 "git init -q && git add -A && git -c user.name=a -c user.email=a@example.org commit"
                         + " -qm a");
     }
@@ -56,9 +57,9 @@ class VerifyChangesTest {
     })
     void aChangeRunsItsModuleAndTheFastTestsOfTheDependents(String file, String leftOut)
             throws Exception {
-        write(file, "changed");
+        checkout.write(file, "changed");
 
-        run("bash tools/verify-changes --dry-run HEAD");
+        checkout.run("bash tools/verify-changes --dry-run HEAD");
 
         var excluded =
                 Files.readAllLines(tree.resolve("target/verify-changes.excludes")).stream()
@@ -66,20 +67,5 @@ class VerifyChangesTest {
                         .map(line -> line.replace(".java", ""))
                         .sorted();
         assertThat(String.join(" ", excluded.toList())).isEqualTo(leftOut);
-    }
-
-    private void write(String name, String text) throws IOException {
-        Files.createDirectories(tree.resolve(name).getParent());
-        Files.writeString(tree.resolve(name), text);
-    }
-
-    private void run(String script) throws IOException, InterruptedException {
-        var process =
-                new ProcessBuilder("sh", "-c", script)
-                        .directory(tree.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        var output = process.inputReader().readAllAsString();
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }
