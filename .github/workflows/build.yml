@@ -26,10 +26,6 @@ jobs:
       - run: mvn -B -ntp verify
 
   integration:
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [core, extended]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -42,7 +38,7 @@ jobs:
       - name: Pull the test images
         run: for image in busybox:1.36 nginx:1.27 nginx:1.28; do docker pull "$image"; done
       # Packet rules and the embedded engine need root. Tests whose tools are missing are skipped.
-      - run: sudo --preserve-env=JAVA_HOME,PATH "$(command -v mvn)" -B -ntp -P integration,${{ matrix.part }} verify
+      - run: sudo --preserve-env=JAVA_HOME,PATH "$(command -v mvn)" -B -ntp -T2 -P integration verify
 
   # Also tests the action. On Linux, Pods run on the runner's Docker or inside one container; macOS runners have no Docker.
   cluster:

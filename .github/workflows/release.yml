@@ -18,7 +18,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp -P archive verify
       - uses: actions/upload-artifact@v4
         with:
           name: java
