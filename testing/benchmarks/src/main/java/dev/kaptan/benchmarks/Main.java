@@ -11,6 +11,7 @@ import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.AuthorizationBenchmark;
+import dev.kaptan.benchmarks.servers.CheckoutBenchmark;
 import dev.kaptan.benchmarks.servers.CloneBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
@@ -50,6 +51,7 @@ import picocli.CommandLine.ScopeType;
             NodeAgentBenchmark.class,
             FailoverBenchmark.class,
             StatusBenchmark.class,
+            CheckoutBenchmark.class,
             NodeContainerBenchmark.class,
             ComposeMemoryBenchmark.class,
             ApiServerComparisonBenchmark.class,

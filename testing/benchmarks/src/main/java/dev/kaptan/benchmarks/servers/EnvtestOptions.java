@@ -43,9 +43,7 @@ final class EnvtestOptions {
 
     private Path writeKaptan(Side side, Path root) throws IOException, InterruptedException {
         var kaptan = selection.command(side).toString();
-        if (side == Side.JVM) {
-            LocalCommandRunner.run(kaptan, "create-cache");
-        }
+
         var output =
                 LocalCommandRunner.run(
                         kaptan,

@@ -74,7 +74,7 @@ final class SideOptions {
         return build.toAbsolutePath().resolve("bin/kaptan");
     }
 
-    /** Returns the command that creates the keys. On the JVM, it also creates the AOT cache. */
+    /** Returns the command that creates the keys. */
     Path issuer() {
         return command(sides().getFirst());
     }
