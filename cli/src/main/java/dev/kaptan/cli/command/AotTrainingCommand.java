@@ -8,6 +8,7 @@ import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.install.Installation;
@@ -71,6 +72,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
     }
 
     private static int runCommands(Path directory) throws IOException, InterruptedException {
+        ClusterMetadata.update(directory, metadata -> metadata.withNodeName("training"));
         var parser = KaptanCommand.parser();
         parser.parseArgs("status", "--data-dir", directory.toString());
         new StatusCommand().print(new ClusterHandle(Installation.current(), directory));

@@ -147,8 +147,11 @@ public record CacheTrainer(Installation installation) {
         // The cache gets this time, so that a build during its training makes it outdated.
         var start = Files.getLastModifiedTime(Files.createDirectory(directory));
         try {
-            var run = trainingRun(cache, directory).start();
-            int code = run.waitFor(TIMEOUT) ? run.exitValue() : 1;
+            Files.deleteIfExists(cache.log(installation));
+            int code =
+                    cache == StartupCache.CLUSTER
+                            ? trainCluster(directory)
+                            : trainArchive(cache, directory);
             var output = directory.resolve(OUTPUT);
             if (code != 0 || !Files.exists(output)) {
                 if (!INTERRUPTED.contains(code)) {
@@ -169,22 +172,49 @@ public record CacheTrainer(Installation installation) {
         }
     }
 
-    private ProcessBuilder trainingRun(StartupCache cache, Path directory)
+    private int trainCluster(Path directory) throws IOException, InterruptedException {
+        var jvm = new ProcessBuilder(new ArrayList<>(Platform.current().networkIsolation()));
+        jvm.command().addAll(new AotCache(installation).prepareTraining(OUTPUT));
+        return run(jvm, StartupCache.CLUSTER, directory);
+    }
+
+    /**
+     * One JVM lists the classes of the workload, and a second one archives them. The JVM has
+     * crashed when a single one did both.
+     */
+    private int trainArchive(StartupCache cache, Path directory)
             throws IOException, InterruptedException {
-        var run = new ProcessBuilder();
-        if (cache == StartupCache.CLUSTER) {
-            run.command().addAll(Platform.current().networkIsolation());
-            run.command().addAll(new AotCache(installation).prepareTraining(OUTPUT));
-        } else {
-            // An archive is valid only with the class path and the options of the start script.
-            run.command().addAll(installation.launcher());
-            run.environment().put("JDK_JAVA_OPTIONS", "-XX:ArchiveClassesAtExit=" + OUTPUT);
-        }
-        run.command().addAll(List.of("train", directoryArgument(directory), cache.name()));
-        run.environment().put(DISABLED, "yes");
-        return run.directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(cache.log(installation).toFile());
+        int code = run(startScript("-XX:DumpLoadedClassList=classes"), cache, directory);
+        return code != 0
+                ? code
+                : run(
+                        startScript(
+                                "-Xshare:dump -XX:SharedClassListFile=classes"
+                                        + " -XX:SharedArchiveFile="
+                                        + OUTPUT),
+                        cache,
+                        directory);
+    }
+
+    /** An archive is valid only with the class path and the options of the start script. */
+    private ProcessBuilder startScript(String jvmOptions) {
+        var jvm = new ProcessBuilder(new ArrayList<>(installation.launcher()));
+        jvm.environment().put("JDK_JAVA_OPTIONS", jvmOptions);
+        return jvm;
+    }
+
+    /** Runs {@code kaptan train}, and returns its exit code. */
+    private int run(ProcessBuilder jvm, StartupCache cache, Path directory)
+            throws IOException, InterruptedException {
+        jvm.command().addAll(List.of("train", directoryArgument(directory), cache.name()));
+        jvm.environment().put(DISABLED, "yes");
+        var process =
+                jvm.directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(cache.log(installation).toFile()))
+                        .start();
+        return process.waitFor(TIMEOUT) ? process.exitValue() : 1;
     }
 
     /** Kills all other processes that train in a directory, also orphaned ones, and deletes it. */

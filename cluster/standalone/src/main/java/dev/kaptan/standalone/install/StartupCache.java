@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * installation share them, and everything works without them.
  */
 public enum StartupCache {
-    /** A class data archive (JEP 350) for the short commands. The start script loads it. */
+    /** A class data archive (JEP 310) for the short commands. The start script loads it. */
     COMMANDS("commands.jsa"),
 
     /** The {@link AotCache} of a cluster's process. */
