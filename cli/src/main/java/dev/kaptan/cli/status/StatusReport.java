@@ -3,6 +3,8 @@ package dev.kaptan.cli.status;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.RootCause;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
@@ -28,6 +30,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The status of a running cluster.
@@ -62,12 +66,21 @@ public record StatusReport(
     public static StatusReport of(
             Path dataDirectory, RestartHistory restarts, @Nullable ProcessHandle process)
             throws IOException {
-        try (var client = StoreClient.of(new StoreEndpointsFile(dataDirectory).read())) {
-            return withApi(
-                    dataDirectory, restarts, process, StoreStatusReport.of(client).members(), "");
-        } catch (StoreUnreachableException e) {
-            return withApi(
-                    dataDirectory, restarts, process, List.of(), String.valueOf(e.getMessage()));
+        try (var store = StoreClient.of(new StoreEndpointsFile(dataDirectory).read());
+                var threads = BlockingIoThreads.perTask("status")) {
+            // Each probe spends most of its time on a TLS client, or on waiting for a timeout.
+            var probe = CompletableFuture.supplyAsync(() -> StoreProbe.of(store), threads);
+            return withApi(dataDirectory, restarts, process, () -> Futures.join(probe));
+        }
+    }
+
+    private record StoreProbe(List<MemberReport> members, String problem) {
+        static StoreProbe of(StoreClient store) {
+            try {
+                return new StoreProbe(StoreStatusReport.of(store).members(), "");
+            } catch (StoreUnreachableException e) {
+                return new StoreProbe(List.of(), String.valueOf(e.getMessage()));
+            }
         }
     }
 
@@ -75,8 +88,7 @@ public record StatusReport(
             Path dataDirectory,
             RestartHistory restarts,
             @Nullable ProcessHandle process,
-            List<MemberReport> members,
-            String storeProblem)
+            Supplier<StoreProbe> store)
             throws IOException {
         var manifests = new ManifestsOptionHandler(dataDirectory).lastReport();
         var warnings = hostWarnings(dataDirectory);
@@ -104,8 +116,8 @@ public record StatusReport(
                         warnings,
                         manifests,
                         SkippedObject.of(client),
-                        members,
-                        storeProblem,
+                        store.get().members(),
+                        store.get().problem(),
                         restarts);
             } catch (KubernetesClientException e) {
                 var state =
@@ -119,8 +131,8 @@ public record StatusReport(
                         warnings,
                         manifests,
                         List.of(),
-                        members,
-                        storeProblem,
+                        store.get().members(),
+                        store.get().problem(),
                         restarts);
             }
         }
