@@ -118,7 +118,8 @@ class FormatTest {
             if (formatted.equals(source)) {
                 hashes.add(hash);
             } else if (rewrite) {
-                Files.writeString(file, formatted);
+                // The formatter indents a string that it has wrapped only in a second pass.
+                Files.writeString(file, formatted(file, formatted));
             }
             return rewrite || formatted.equals(source);
         } catch (IOException e) {
