@@ -2,7 +2,6 @@ package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
-import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
 
 import picocli.CommandLine.Command;
@@ -68,7 +67,8 @@ public final class CheckoutBenchmark implements Benchmark {
             return clone.seconds;
         } finally {
             clone.time("[ ! -e .kaptan ] || ./kaptan reset");
-            DirectoryDeleter.delete(clone.directory);
+            // Not DirectoryDeleter: the compiler server deletes its files meanwhile.
+            LocalCommandRunner.run("rm", "-rf", clone.directory.toString());
         }
     }
 
