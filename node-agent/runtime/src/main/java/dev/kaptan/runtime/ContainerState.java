@@ -53,6 +53,8 @@ public sealed interface ContainerState {
         /**
          * Its main process could not be started, for example because the program does not exist.
          */
-        START_FAILED
+        START_FAILED,
+        /** The runtime no longer has it. No runtime reports this: the agent concludes it. */
+        LOST
     }
 }

@@ -25,5 +25,7 @@ public enum RuntimeFeature {
     /** Devices can be requested by their CDI names. */
     CDI,
     /** The groups of an image can be ignored (KEP-3619). */
-    SUPPLEMENTAL_GROUPS_POLICY
+    SUPPLEMENTAL_GROUPS_POLICY,
+    /** Containers outlive the agent's process, so one that is missing has been lost. */
+    PERSISTENT_CONTAINERS
 }

@@ -20,7 +20,8 @@ final class DeadContainerSelector {
                 .map(Container::name)
                 .distinct()
                 .flatMap(name -> view.observed().instances(name).stream().skip(KEPT_INSTANCES))
-                .filter(container -> !ObservedPod.isRunning(container))
+                .filter(container ->
+                        !ObservedPod.isRunning(container) && !LostContainers.includes(container))
                 .forEach(container -> steps.add(new PodAction.RemoveContainer(container.id())));
         view.observed().sandboxes().stream()
                 .skip(1)

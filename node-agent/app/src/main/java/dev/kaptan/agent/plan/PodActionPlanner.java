@@ -31,6 +31,9 @@ public final class PodActionPlanner {
     }
 
     private static PodPlan running(PodSnapshot view, PodLifecycleState.Active runs) {
+        if (InitContainerPlan.of(view, LostContainers.SANDBOX).failed()) {
+            return planTermination(view);
+        }
         var latest = view.observed().latestSandbox();
         if (latest != null && usable(latest, view)) {
             return inSandbox(view, latest, runs);

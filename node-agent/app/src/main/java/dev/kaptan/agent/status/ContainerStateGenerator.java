@@ -149,6 +149,7 @@ final class ContainerStateGenerator {
         return switch (exit.cause()) {
             case OUT_OF_MEMORY -> "OOMKilled";
             case START_FAILED -> "StartError";
+            case LOST -> "ContainerStatusUnknown";
             case EXITED -> exit.exitCode() == 0 ? "Completed" : "Error";
         };
     }

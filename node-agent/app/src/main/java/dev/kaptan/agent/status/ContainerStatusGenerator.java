@@ -1,5 +1,6 @@
 package dev.kaptan.agent.status;
 
+import dev.kaptan.agent.plan.LostContainers;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.plan.ProbeResults;
@@ -37,7 +38,10 @@ final class ContainerStatusGenerator {
     private ContainerStatus of(PodContainer container) {
         var instances = input.view().observed().instances(container.name());
         var latest = instances.isEmpty() ? null : instances.getFirst();
-        var reported = latest == null ? reportedTermination(container) : null;
+        var reported =
+                latest == null || LostContainers.includes(latest)
+                        ? reportedTermination(container)
+                        : null;
         if (reported != null) {
             return reported;
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.admission.PodAdmitResult;
+import dev.kaptan.agent.plan.LostContainers;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.plan.PodActionPlanner;
@@ -410,15 +411,18 @@ final class PodWorker {
         } else {
             waitingForCapacity.remove(uid);
         }
+        var now = context.clock().instant();
         return new PodSnapshot(
                 sized,
-                observed,
+                context.runtime().isPersistent()
+                        ? LostContainers.addTo(observed, pod, now)
+                        : observed,
                 workerState.backOffs(),
                 workerState.failures(),
                 context.prober().health(observed),
                 workerState.resizing(),
                 context.evictionState().eviction(uid),
-                context.clock().instant());
+                now);
     }
 
     private void probe(Pod pod, ObservedPod observed) {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.Sandbox;
 
 import java.time.Duration;
@@ -30,6 +31,7 @@ public final class RuntimePodCache {
     private volatile Map<String, ObservedPod> pods = Map.of();
     private volatile Consumer<String> changed = uid -> {};
     private volatile String runtimeName = "unknown";
+    private volatile boolean persistent;
     private long served;
 
     /**
@@ -54,6 +56,11 @@ public final class RuntimePodCache {
      */
     public String runtimeName() {
         return runtimeName;
+    }
+
+    /** Returns whether the runtime has {@link RuntimeFeature#PERSISTENT_CONTAINERS}. */
+    boolean isPersistent() {
+        return persistent;
     }
 
     public Map<String, ObservedPod> all() {
@@ -81,7 +88,9 @@ public final class RuntimePodCache {
             if (served < requestNumber) {
                 long upTo = requests.get();
                 if (served == 0) {
-                    runtimeName = runtime.info().name();
+                    var info = runtime.info();
+                    runtimeName = info.name();
+                    persistent = info.features().contains(RuntimeFeature.PERSISTENT_CONTAINERS);
                 }
                 var before = pods;
                 pods = timedList();

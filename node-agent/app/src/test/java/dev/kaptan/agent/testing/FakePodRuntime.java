@@ -1,6 +1,7 @@
 package dev.kaptan.agent.testing;
 
 import dev.kaptan.agent.plan.ContainerStartFailure;
+import dev.kaptan.agent.plan.LostContainers;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.plan.PodEviction;
@@ -55,7 +56,7 @@ public final class FakePodRuntime {
     public PodSnapshot view() {
         return new PodSnapshot(
                 pod,
-                new ObservedPod(sandboxes, containers),
+                LostContainers.addTo(new ObservedPod(sandboxes, containers), pod, NOW),
                 backOffs,
                 failures,
                 health,

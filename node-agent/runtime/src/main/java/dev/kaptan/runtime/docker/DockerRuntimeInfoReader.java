@@ -81,6 +81,7 @@ final class DockerRuntimeInfoReader {
     private boolean supports(Info info, RuntimeFeature feature) {
         return switch (feature) {
             case NEGATIVE_OOM_SCORE, PRIVILEGED, CGROUPS, USER_IDS, HUGE_PAGE_LIMIT -> true;
+            case PERSISTENT_CONTAINERS -> true;
             case SECCOMP -> supportsSeccomp(info.getSecurityOptions());
             // Podman does not report these two reliably.
             case MEMORY_LIMIT -> engine.isPodman() || Boolean.TRUE.equals(info.getMemoryLimit());

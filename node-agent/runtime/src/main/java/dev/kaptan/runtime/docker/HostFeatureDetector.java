@@ -84,7 +84,8 @@ final class HostFeatureDetector implements AutoCloseable {
                     MEMORY_LIMIT,
                     CPU_QUOTA,
                     CDI,
-                    SUPPLEMENTAL_GROUPS_POLICY ->
+                    SUPPLEMENTAL_GROUPS_POLICY,
+                    PERSISTENT_CONTAINERS ->
                     true;
             case HUGE_PAGE_LIMIT -> false; // the Engine API has no field for it
         };

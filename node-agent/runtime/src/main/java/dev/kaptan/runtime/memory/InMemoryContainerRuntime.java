@@ -130,7 +130,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return info;
     }
 
-    /** Returns the runtime information of a simulated engine that has all features except CDI. */
+    /** Returns the runtime information of a simulated engine, without CDI and persistence. */
     public static RuntimeInfo runtimeInfo(String name, int cpus, long memoryBytes) {
         return new RuntimeInfo(
                 name,
@@ -142,7 +142,8 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 "amd64",
                 cpus,
                 memoryBytes,
-                EnumSet.complementOf(EnumSet.of(RuntimeFeature.CDI)),
+                EnumSet.complementOf(
+                        EnumSet.of(RuntimeFeature.CDI, RuntimeFeature.PERSISTENT_CONTAINERS)),
                 List.of(new RuntimeHandler("", true, false)));
     }
 
