@@ -6,6 +6,8 @@ import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,7 +21,8 @@ import java.util.stream.IntStream;
 /** Measures the pause that a Pod sees while {@code kaptan snapshot save} copies its volume. */
 @Command(
         name = "volume-snapshot",
-        description = "A Pod's pause during a snapshot, beside cp -a of its volume")
+        description =
+                "A Pod's pause during a snapshot, beside cp -a of its volume or another build")
 public final class VolumeSnapshotBenchmark implements Benchmark {
 
     private static final String MANIFEST =
@@ -55,36 +58,76 @@ public final class VolumeSnapshotBenchmark implements Benchmark {
     @Option(names = "--rounds")
     private int rounds = 5;
 
+    @Option(names = "--objects", description = "The ConfigMaps in the store")
+    private int objects;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "DIR",
+            description = "Compare with another build, DIR/bin/kaptan")
+    private @Nullable Path baseline;
+
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
         var work = Files.createTempDirectory("kaptan-benchmark");
-        var launcher =
-                new KaptanLauncher(KaptanLauncher.LOCAL_SCRIPT, work.resolve("data"), 16443, 12379);
+        var own =
+                new KaptanLauncher(KaptanLauncher.LOCAL_SCRIPT, work.resolve("own"), 16443, 12379);
+        var other =
+                baseline == null
+                        ? null
+                        : new KaptanLauncher(
+                                baseline.resolve("bin/kaptan"),
+                                work.resolve("other"),
+                                17443,
+                                13379);
+        var launchers = other == null ? List.of(own) : List.of(own, other);
         try {
-            launcher.run("up");
-            long bytes = megabytes * 1_000_000;
-            var manifest =
-                    Files.writeString(
-                            work.resolve("pod.yaml"), MANIFEST.formatted(files, bytes / files));
-            kubectl(launcher, "apply", "-f", manifest.toString());
-            kubectl(launcher, "wait", "--for=condition=Ready", "pod/clock", "--timeout=10m");
-            var volume = kubectl(launcher, "get", "pv", "-o=jsonpath={..local.path}");
+            for (var launcher : launchers) {
+                start(launcher, work);
+            }
+            var volume = kubectl(own, "get", "pv", "-o=jsonpath={..local.path}");
             var results =
                     AlternatingRounds.of(
                             "seconds",
                             1,
                             rounds,
                             (side, _) ->
-                                    side == 0
-                                            ? pause(launcher)
+                                    side < launchers.size()
+                                            ? pause(launchers.get(side))
                                             : copy(volume, work.resolve("copy")));
-            var table = new TargetTable("cp -a");
-            table.add("Pause, s", results, seconds -> seconds, 2, TargetTable.Target.atMost(1));
+            var table = new TargetTable(other == null ? "cp -a" : "Baseline");
+            table.add(
+                    "Pause, s",
+                    results,
+                    seconds -> seconds,
+                    2,
+                    TargetTable.Target.atMost(other == null ? 1 : 1.5));
             return table.report();
         } finally {
-            launcher.run("reset");
+            for (var launcher : launchers) {
+                launcher.run("reset");
+            }
             DirectoryDeleter.delete(work);
         }
+    }
+
+    private void start(KaptanLauncher launcher, Path work)
+            throws IOException, InterruptedException {
+        launcher.run("up");
+        var manifest =
+                Files.writeString(
+                        work.resolve("pod.yaml"),
+                        MANIFEST.formatted(files, megabytes * 1_000_000 / files));
+        kubectl(launcher, "apply", "-f", manifest.toString());
+        if (objects > 0) {
+            var server =
+                    ApiServerEndpoint.of(launcher.port(), launcher.data().resolve("kubeconfig"));
+            try (var clients = new ConnectedClients(server, RequestRates.CLIENTS)) {
+                clients.times(
+                        objects, (to, n) -> BenchmarkResource.CONFIG_MAPS.create(to, "o" + n));
+            }
+        }
+        kubectl(launcher, "wait", "--for=condition=Ready", "pod/clock", "--timeout=10m");
     }
 
     /** Returns the longest gap in the Pod's output. */
