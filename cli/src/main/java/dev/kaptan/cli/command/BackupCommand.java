@@ -74,7 +74,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     private void backUpCluster(Path dataDirectory) throws IOException, InterruptedException {
         boolean withVolumes =
-                !withoutVolumes && VolumeData.isSupported() && VolumeData.count(dataDirectory) > 0;
+                !withoutVolumes && VolumeData.isSupported() && !VolumeData.isEmpty(dataDirectory);
         try (var client = StoreClient.of(store.endpoints());
                 var archive =
                         withVolumes
@@ -82,7 +82,11 @@ public final class BackupCommand implements Callable<Integer> {
                                 : BackupArchive.beside(file)) {
             var summary =
                     new SnapshotWriter(dataDirectory)
-                            .write(archive.directory(), client, withVolumes);
+                            .write(
+                                    archive.directory(),
+                                    client,
+                                    !withoutVolumes,
+                                    System.err::println);
             archive.pack(file);
             print(
                     new BackupFile.Summary(

@@ -5,6 +5,7 @@ import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
@@ -34,19 +35,24 @@ record CloneSource(
     static CloneSource read(
             Path file,
             PassphraseOptions passphrase,
+            SharedVolumeOptions sharing,
             ClusterHandle cluster,
             Map<ClusterSetting, String> flags)
             throws IOException {
         requireNew(cluster);
         var archive = SnapshotFile.open(file);
         var manifest = archive.requireExport();
-        requireCompatible(
-                manifest,
+        var config =
                 ClusterConfig.DEFAULTS
                         .with(NewClusterIdentity.portableOptions(manifest))
-                        .with(flags));
+                        .with(flags);
+        requireCompatible(manifest, config);
         var saved = SavedCluster.read(archive);
-        return new CloneSource(file, saved, manifest, passphrase.unlock(saved));
+        var source = new CloneSource(file, saved, manifest, passphrase.unlock(saved));
+        if (!ClusterMetadata.SIMULATED.equals(config.get(ClusterSetting.ENGINE))) {
+            sharing.check(saved, cluster.directory());
+        }
+        return source;
     }
 
     /** An interrupted attempt has left no store, and can be repeated. */
@@ -102,14 +108,20 @@ record CloneSource(
         }
     }
 
-    /** Copies the file into a cluster's container, and returns the arguments that name it. */
+    /**
+     * Copies the file into a cluster's container, and returns the arguments that name it. {@link
+     * #read} has checked its volumes.
+     */
     List<String> forward(ContainerCluster container) throws IOException, InterruptedException {
         var staged = container.stage(file);
         try (var content = Files.newInputStream(file)) {
             container.upload(content, staged);
         }
         return passphrase == null
-                ? List.of("--from=" + staged)
-                : List.of("--from=" + staged, PassphraseOptions.forward(passphrase, container));
+                ? List.of("--from=" + staged, SharedVolumeOptions.FLAG)
+                : List.of(
+                        "--from=" + staged,
+                        SharedVolumeOptions.FLAG,
+                        PassphraseOptions.forward(passphrase, container));
     }
 }

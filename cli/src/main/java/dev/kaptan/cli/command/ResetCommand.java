@@ -20,6 +20,7 @@ import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.lifecycle.ClusterStopper;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
 import dev.kaptan.standalone.process.LocalStoreMemberRemover;
+import dev.kaptan.standalone.snapshot.BackupArchive;
 import dev.kaptan.standalone.supervisor.RootlessHost;
 
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,7 @@ public final class ResetCommand implements Callable<Integer> {
                 removeContainer(cluster, outerEngine);
             }
             removeFromUserKubeconfig(cluster);
+            BackupArchive.discardAbandoned(dataDirectory);
             SafeTreeRemover.remove(dataDirectory, "snapshots"); // their volumes may be very deep
             var kept = new DataDirectoryLayout(dataDirectory).delete(FileTrees::delete);
             System.out.println(

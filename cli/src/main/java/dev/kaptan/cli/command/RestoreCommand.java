@@ -97,6 +97,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
 
+    @Mixin private SharedVolumeOptions sharing = new SharedVolumeOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (bump < 0) {
@@ -111,6 +113,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 DataDirectoryMarker.claimExisting(cluster.directory());
                 var saved = SavedCluster.read(file);
                 passphrase.unlock(saved);
+                if (NewClusterIdentity.isCopy(saved.identity(""), cluster.directory())) {
+                    sharing.check(saved, cluster.directory());
+                }
                 restoreCluster(cluster, saved);
                 System.out.println(
                         "Run " + cluster.command("up") + " to start the restored cluster.");

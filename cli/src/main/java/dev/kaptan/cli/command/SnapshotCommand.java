@@ -159,7 +159,7 @@ public final class SnapshotCommand implements Callable<Integer> {
             return switch (action) {
                 case LIST -> snapshots.list();
                 case DELETE -> snapshots.delete(name);
-                case SAVE -> snapshots.save(name, null, !withoutVolumes);
+                case SAVE -> snapshots.save(name, null, !withoutVolumes, System.err::println);
                 case EXPORT -> export(cluster);
                 case LOAD -> load(directory, snapshots);
             };

@@ -73,6 +73,8 @@ final class UpCommand implements Callable<Integer> {
 
     @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
 
+    @Mixin private SharedVolumeOptions sharing = new SharedVolumeOptions();
+
     UpCommand() {
         this(new StartOptions());
     }
@@ -108,7 +110,7 @@ final class UpCommand implements Callable<Integer> {
         var source =
                 from == null
                         ? null
-                        : CloneSource.read(from, passphrase, cluster, options.settings());
+                        : CloneSource.read(from, passphrase, sharing, cluster, options.settings());
         var engine = requestedEngine(cluster);
         if (source != null
                 && source.engine() != null

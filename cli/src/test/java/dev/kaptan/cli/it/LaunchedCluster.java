@@ -74,6 +74,12 @@ public final class LaunchedCluster implements TestCluster {
         return create(settings, nodes, extraFlags).started();
     }
 
+    /** Like {@link #up}, from an export without a passphrase. */
+    static LaunchedCluster cloneOf(Path export, int nodes) {
+        var clone = create(Map.of(), nodes);
+        return clone.started(() -> clone.launcher("up", "--from=" + export).orThrow());
+    }
+
     /** Like {@link #up}, on the built-in store or on a dedicated etcd. */
     static LaunchedCluster on(StoreBackend store, Map<String, String> settings, int nodes) {
         return switch (store) {
@@ -108,10 +114,14 @@ public final class LaunchedCluster implements TestCluster {
                 dataDirectory, FreePorts.find(1), 1, List.of(extraFlags), settings);
     }
 
-    /** Starts the cluster, and removes it if it fails to start. */
     private LaunchedCluster started() {
+        return started(this::start);
+    }
+
+    /** Starts the cluster, and removes it if it fails to start. */
+    private LaunchedCluster started(Runnable start) {
         try {
-            start();
+            start.run();
             return this;
         } catch (AssertionError | RuntimeException e) {
             close();

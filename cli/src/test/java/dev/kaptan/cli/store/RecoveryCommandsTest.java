@@ -147,7 +147,7 @@ class RecoveryCommandsTest {
     private Path backUp() throws Exception {
         var file = directory.resolve("backup");
         try (var archive = BackupArchive.in(data)) {
-            new SnapshotWriter(data).write(archive.directory(), null, true);
+            new SnapshotWriter(data).write(archive.directory(), null, true, _ -> {});
             archive.pack(file);
         }
         return file;

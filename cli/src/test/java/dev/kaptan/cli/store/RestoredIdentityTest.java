@@ -35,6 +35,7 @@ import dev.kaptan.testing.SharedRsaKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -102,7 +103,7 @@ class RestoredIdentityTest {
                             "pods/default/web",
                             "{'metadata':{'uid':'"
                                     + UID
-                                    + "'},'spec':{'nodeName':'alpha'},'status':{'phase':'Running','podIP':'10.250.0.2'}}",
+                                    + "'},'spec':{'nodeName':'alpha'},'status':{'phase':'Running','podIP':'10.250.0.2','containerStatuses':[{'ready':true,'restartCount':3}]}}",
                             "configmaps/default/owned",
                             "{'metadata':{'ownerReferences':[{'uid':'" + UID + "'}]}}",
                             "secrets/default/login",
@@ -147,7 +148,7 @@ class RestoredIdentityTest {
 
     private void restoreBackup() throws Exception {
         try (var archive = BackupArchive.in(original)) {
-            new SnapshotWriter(original).write(archive.directory(), null, true);
+            new SnapshotWriter(original).write(archive.directory(), null, true, _ -> {});
             archive.pack(file);
         }
         assertThat(run(copy, new RestoreCommand(), file.toString())).isZero();
@@ -202,12 +203,30 @@ class RestoredIdentityTest {
                 .isEqualTo("192.0.2.1");
         assertThat(read("masterleases/", "")).isEqualTo("absent");
         assertThat(read("pods/", "/status/podIP")).isEmpty();
+        assertThat(read("pods/", "/status/containerStatuses/0/ready")).isEqualTo("false");
+        assertThat(read("pods/", "/status/containerStatuses/0/restartCount")).isEqualTo("3");
         var uid = read("pods/", "/metadata/uid");
         assertThat(uid)
                 .isNotEqualTo(UID)
                 .isEqualTo(read("configmaps/", "/metadata/ownerReferences/0/uid"));
         start();
         assertThat(read("pods/", "/metadata/uid")).as("after a second start").isEqualTo(uid);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "needs root")
+    void aCopyHasEmptyDirsOnlyUnderItsOwnPodUids() throws Exception {
+        for (var uid : List.of(UID, "0123456789abcdef")) { // the second is of a static Pod
+            Files.createDirectories(
+                    original.resolve(
+                            "nodes/alpha/pods/" + uid + "/volumes/kubernetes.io~empty-dir/cache"));
+        }
+        restoreBackup();
+        copyKeys();
+        start();
+
+        assertThat(copy.resolve("nodes/alpha/empty-dirs").toFile().list())
+                .containsExactly(read("pods/", "/metadata/uid") + "_cache");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -196,16 +197,33 @@ public final class DurableFiles {
             return;
         }
         boolean deleted = Files.deleteIfExists(file);
-        var name = file.getFileName().toString();
-        try (var leftovers =
-                Files.newDirectoryStream(
-                        parent(file), each -> isTemporary(each.getFileName().toString(), name))) {
-            for (var leftover : leftovers) {
-                Files.deleteIfExists(leftover);
-            }
-        }
+        deleteSiblings(file, name -> isTemporary(name, file.getFileName().toString()));
         if (deleted) {
             sync(parent(file));
+        }
+    }
+
+    /**
+     * Deletes what killed writers of a file have left, and keeps the file. It suits a user's
+     * directory, because it takes only names with a long random number for its own.
+     */
+    public static void deleteUnfinished(Path file) throws IOException {
+        if (Files.isDirectory(parent(file))) {
+            var pattern =
+                    Pattern.quote(file.getFileName() + ".")
+                            + "\\d{10,}"
+                            + Pattern.quote(TEMP_SUFFIX);
+            deleteSiblings(file, name -> name.matches(pattern));
+        }
+    }
+
+    private static void deleteSiblings(Path file, Predicate<String> names) throws IOException {
+        try (var siblings =
+                Files.newDirectoryStream(
+                        parent(file), each -> names.test(each.getFileName().toString()))) {
+            for (var sibling : siblings) {
+                Files.deleteIfExists(sibling);
+            }
         }
     }
 

@@ -46,11 +46,11 @@ public final class SnapshotFile {
     /** The directories that Kaptan itself follows. No link may take their place. */
     private static final Pattern STRUCTURE =
             Pattern.compile(
-                    "nodes(/[a-z0-9][-a-z0-9.]*(/(volumes|snapshots)(/[^/]+)?)?)?|deep-[-0-9a-f]+(/\\d{1,9})?");
+                    "nodes(/[a-z0-9][-a-z0-9.]*(/(volumes|snapshots|empty-dirs)(/[^/]+)?)?)?|deep-[-0-9a-f]+(/\\d{1,9})?");
 
     private static final Pattern CONTENT =
             Pattern.compile(
-                    "(?s)(nodes/[a-z0-9][-a-z0-9.]*/(volumes|snapshots)/[^/]+|deep-[-0-9a-f]+/\\d{1,9})/.+");
+                    "(?s)(nodes/[a-z0-9][-a-z0-9.]*/(volumes|snapshots|empty-dirs)/[^/]+|deep-[-0-9a-f]+/\\d{1,9})/.+");
 
     private static final int HASH_BYTES = 32;
     private static final int MAX_NAME_BYTES = 4095;

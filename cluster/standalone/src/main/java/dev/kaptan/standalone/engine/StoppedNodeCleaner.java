@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Stops or removes the containers, and removes the files, that the Pods of a stopped node left
@@ -101,8 +103,32 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         return Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods")));
     }
 
-    /** Like {@link #removeFrom(NodeEngine)}, for some of the node's Pods. */
-    public void remove(NodeEngine engine, Set<String> pods) {
+    /**
+     * Removes the containers of some Pods as a power failure ends them: no process gets to react.
+     *
+     * @param selected tests a Pod's UID
+     * @throws ContainerRuntimeException if the engine does not remove them all
+     */
+    public void kill(NodeEngine engine, Predicate<String> selected) throws IOException {
+        var pods = podUids().stream().filter(selected).collect(Collectors.toSet());
+        try (var runtime = pods.isEmpty() ? null : engine.connect(directory())) {
+            if (runtime != null) {
+                removeContainers(runtime, pods, Duration.ZERO);
+                try {
+                    removeSandboxes(runtime, pods);
+                } catch (ContainerRuntimeException e) {
+                    // A CNI plugin may need the API server. The agent then completes it.
+                    System.err.println(
+                            "kaptan: failed to remove a sandbox of "
+                                    + node
+                                    + ": "
+                                    + e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void remove(NodeEngine engine, Set<String> pods) {
         try (var runtime = engine.connect(directory())) {
             if (runtime != null) {
                 removeAll(runtime, pods);
@@ -145,12 +171,21 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
 
     /** Removes the Pods in parallel; the runtime limits the concurrent calls. */
     static void removeAll(ContainerRuntime runtime, Set<String> pods) {
+        removeContainers(runtime, pods, GRACE);
+        removeSandboxes(runtime, pods);
+    }
+
+    private static void removeContainers(
+            ContainerRuntime runtime, Set<String> pods, Duration grace) {
         Futures.forEachConcurrently(
                 containersOf(runtime, pods),
                 container -> {
-                    runtime.stopContainer(container.id(), GRACE);
+                    runtime.stopContainer(container.id(), grace);
                     runtime.removeContainer(container.id());
                 });
+    }
+
+    private static void removeSandboxes(ContainerRuntime runtime, Set<String> pods) {
         Futures.forEachConcurrently(
                 sandboxesOf(runtime, pods),
                 sandbox -> {

@@ -208,7 +208,9 @@ public record ClusterHandle(Installation installation, Path directory) {
      */
     public String request(String... request) throws IOException {
         try {
-            return new ControlSocket(layout().clusterSocket()).call(request).getFirst();
+            return new ControlSocket(layout().clusterSocket())
+                    .call(System.err::println, request)
+                    .getFirst();
         } catch (EOFException e) {
             throw new IOException("Kaptan stopped before it responded: see " + layout().log(), e);
         } catch (SocketException e) {

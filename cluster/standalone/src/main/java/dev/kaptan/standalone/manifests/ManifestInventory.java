@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  */
 record ManifestInventory(KubernetesClient client, @Nullable String node) {
 
-    private static final String NAMESPACE = "kube-system";
-    private static final String NAME = "kaptan-manifests";
+    static final String NAMESPACE = "kube-system";
+    static final String NAME = "kaptan-manifests";
     private static final String OBJECTS = "objects";
 
     /** The objects of this host, and those of the other control plane nodes. */

@@ -26,6 +26,10 @@ import java.util.function.Supplier;
 /** Polls a directory of manifests every second and reconciles the cluster with its files. */
 public final class ManifestReconciler implements AutoCloseable {
 
+    /** The storage key, below {@code /registry/}, of the list of the objects that it may prune. */
+    public static final String INVENTORY =
+            "configmaps/" + ManifestInventory.NAMESPACE + "/" + ManifestInventory.NAME;
+
     private static final Logger LOG = LoggerFactory.getLogger(ManifestReconciler.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Backoff RETRIES =

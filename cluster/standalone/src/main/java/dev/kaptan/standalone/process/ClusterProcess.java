@@ -26,6 +26,7 @@ import dev.kaptan.standalone.store.StoreComponent;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.SupervisorHeartbeatSender;
+import dev.kaptan.standalone.volumes.OutdatedPods;
 import dev.kaptan.standalone.volumes.PodPauser;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.client.StoreClient;
@@ -101,10 +102,12 @@ public final class ClusterProcess {
                     var requests = ControlRequestQueue.listen(layout, queries)) {
                 NodeNetworkConfigurer.start(options);
                 importImages(engine);
+                replaceOutdatedPods(layout, engine);
                 var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);
                 while (restartReason != null) {
                     var response = execute(restartReason);
                     new RestoredStoreAdapter(options).adapt();
+                    replaceOutdatedPods(layout, engine);
                     restartReason =
                             serve(
                                     pki,
@@ -153,6 +156,15 @@ public final class ClusterProcess {
             engine.await();
             images.importPending(options.engine());
         }
+    }
+
+    private void replaceOutdatedPods(DataDirectoryLayout layout, ContainerEngineStarter engine)
+            throws IOException, InterruptedException {
+        var pods = new OutdatedPods(layout);
+        if (pods.exist()) {
+            engine.await();
+        }
+        pods.replace(options.engine());
     }
 
     private StoreSnapshotRepository snapshots() {
@@ -340,7 +352,12 @@ public final class ClusterProcess {
         }
         try (var store = StoreClient.of(options.store(pki))) {
             request.succeed(
-                    snapshots().save(request.name(), store, request.action().equals("save")));
+                    snapshots()
+                            .save(
+                                    request.name(),
+                                    store,
+                                    request.action().equals("save"),
+                                    request::warn));
             return null;
         }
     }

@@ -7,6 +7,7 @@ import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Queues the requests that commands send to the cluster's control socket. */
 final class ControlRequestQueue implements AutoCloseable {
@@ -28,7 +30,19 @@ final class ControlRequestQueue implements AutoCloseable {
      *     to let other control plane nodes join, or {@code sync} to wait for the earlier requests
      * @param name the name of the snapshot; empty for the other actions
      */
-    record Request(String action, String name, CompletableFuture<String> response) {
+    record Request(
+            String action,
+            String name,
+            Consumer<String> progress,
+            CompletableFuture<String> response) {
+        /** Sends a line to the client. The request goes on if that has been killed. */
+        void warn(String line) {
+            try {
+                progress.accept(line);
+            } catch (UncheckedIOException disconnected) {
+                // It gets no response either.
+            }
+        }
 
         void succeed(String message) {
             response.complete(message);
@@ -56,7 +70,7 @@ final class ControlRequestQueue implements AutoCloseable {
             DataDirectoryLayout layout, Map<String, ControlServer.Handler> queries)
             throws IOException {
         var queue = new LinkedBlockingQueue<Request>();
-        ControlServer.Handler queued = (request, _) -> submit(queue, request);
+        ControlServer.Handler queued = (request, progress) -> submit(queue, request, progress);
         return new ControlRequestQueue(
                 queue,
                 ControlServer.start(
@@ -66,7 +80,8 @@ final class ControlRequestQueue implements AutoCloseable {
                                         .handle(request, progress)));
     }
 
-    private static List<String> submit(BlockingQueue<Request> queue, List<String> fields)
+    private static List<String> submit(
+            BlockingQueue<Request> queue, List<String> fields, Consumer<String> progress)
             throws IOException, InterruptedException {
         if (!Set.of("save", "save-objects", "load", "open", "sync").contains(fields.getFirst())) {
             throw new IllegalArgumentException(
@@ -76,6 +91,7 @@ final class ControlRequestQueue implements AutoCloseable {
                 new Request(
                         fields.getFirst(),
                         fields.size() > 1 ? fields.get(1) : "",
+                        progress,
                         new CompletableFuture<>());
         queue.add(request);
         try {

@@ -6,8 +6,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
 
@@ -23,6 +25,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /**
  * A temporary snapshot directory that is packed into a {@link SnapshotFile} or unpacked from one.
@@ -32,10 +36,16 @@ public final class BackupArchive implements AutoCloseable {
     private static final String PREFIX = ".backup-";
     private static final int BLOCK = 512;
 
+    /**
+     * The file that names the target of {@link #pack}, by which a later run finds its unfinished
+     * file.
+     */
+    private static final String OUTPUT = "output";
+
     private final Path directory;
 
     private BackupArchive(Path directory) throws IOException {
-        VolumeData.remove(directory);
+        discard(directory);
         this.directory =
                 Files.createDirectories(
                         directory.toAbsolutePath(),
@@ -43,19 +53,45 @@ public final class BackupArchive implements AutoCloseable {
                                 PosixFilePermissions.fromString("rwx------")));
     }
 
-    /**
-     * Creates the directory beside the volumes, and removes those of processes that were killed.
-     */
+    /** Creates the directory beside the volumes, after {@link #discardAbandoned}. */
     public static BackupArchive in(Path dataDirectory) throws IOException {
+        discardAbandoned(dataDirectory);
+        return new BackupArchive(
+                new DataDirectoryLayout(dataDirectory)
+                        .snapshots()
+                        .resolve(PREFIX + ProcessHandle.current().pid()));
+    }
+
+    /** Deletes the directories and the unfinished files of processes that were killed. */
+    public static void discardAbandoned(Path dataDirectory) throws IOException {
         var parent = new DataDirectoryLayout(dataDirectory).snapshots();
         for (var name : DataDirectoryLayout.children(parent)) {
             if (name.matches("\\.backup-\\d{1,10}")
                     && ProcessHandle.of(Long.parseLong(name.substring(PREFIX.length())))
                             .isEmpty()) {
-                VolumeData.remove(parent.resolve(name));
+                discard(parent.resolve(name));
             }
         }
-        return new BackupArchive(parent.resolve(PREFIX + ProcessHandle.current().pid()));
+    }
+
+    private static void discard(Path directory) throws IOException {
+        var output = directory.resolve(OUTPUT);
+        if (Files.exists(output)) {
+            deleteUnfinished(Path.of(Files.readString(output)));
+        }
+        VolumeData.remove(directory);
+    }
+
+    private static void deleteUnfinished(Path file) {
+        try {
+            DurableFiles.deleteUnfinished(file);
+        } catch (IOException e) {
+            System.err.println(
+                    "kaptan: cannot delete the unfinished copy of "
+                            + file
+                            + ": "
+                            + FileErrors.message(e));
+        }
     }
 
     /** Creates the directory beside the file, so that it needs no space on the cluster's disk. */
@@ -108,6 +144,8 @@ public final class BackupArchive implements AutoCloseable {
     /** Replaces the file, and checks it as a restore would. */
     public void pack(Path file) throws IOException, InterruptedException {
 
+        DurableFiles.write(directory.resolve(OUTPUT), file.toAbsolutePath().toString());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteUnfinished(file)));
         DurableFiles.stream(
                 file,
                 out -> {
@@ -124,7 +162,7 @@ public final class BackupArchive implements AutoCloseable {
                 writeFile(name, out);
             }
         }
-        if (VolumeData.count(directory) == 0) {
+        if (VolumeData.isEmpty(directory)) {
             out.write(new byte[2 * BLOCK]);
         } else {
             tar(
@@ -184,22 +222,26 @@ public final class BackupArchive implements AutoCloseable {
                         List.of("tar", "--numeric-owner", "--xattrs", "--warning=no-timestamp"));
         command.addAll(List.of(options));
         command.addAll(members);
-        var errors = directory.resolve("tar.log");
-        var tar =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectError(errors.toFile())
-                        .start();
+        var tar = new ProcessBuilder(command).directory(directory.toFile()).start();
+        // Not a file, which a full disk would leave empty.
+        var firstError =
+                new FutureTask<>(() -> {
+                    try (var errors = tar.errorReader(US_ASCII)) {
+                        return errors.lines().reduce((first, _) -> first).orElse("");
+                    }
+                });
+        Thread.ofPlatform().daemon().start(firstError);
         try (var output = tar.getInputStream()) {
             output.transferTo(out);
             if (tar.waitFor() != 0) {
                 throw new IOException(
-                        "GNU tar failed: "
-                                + new String(Files.readAllBytes(errors), US_ASCII)
-                                        .lines()
-                                        .findFirst()
-                                        .orElse(""));
+                        new DiskReserve(directory).isDiskFull()
+                                ? "the disk of %s has no space for the volumes (%s)"
+                                        .formatted(directory.getParent(), firstError.get())
+                                : "GNU tar failed: " + firstError.get());
             }
+        } catch (ExecutionException e) {
+            throw new IOException("GNU tar failed", e);
         } finally {
             tar.destroy();
         }

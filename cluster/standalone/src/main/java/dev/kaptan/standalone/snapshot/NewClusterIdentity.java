@@ -105,6 +105,13 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
                 .toList();
     }
 
+    /** Returns whether a saved cluster is still on this host, in another data directory. */
+    public static boolean isCopy(SnapshotManifest saved, Path dataDirectory) {
+        return !saved.directory().isEmpty()
+                && !saved.isOf(dataDirectory)
+                && new File(saved.directory(), "config.yaml").exists();
+    }
+
     /**
      * Prepares a restore. The cluster keeps its ports and its Pod CIDR, unless the original is
      * still on this host.
@@ -113,10 +120,7 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
      */
     public SnapshotManifest adopt(SavedCluster cluster) throws IOException {
         var saved = cluster.identity("");
-        boolean copy =
-                !saved.directory().isEmpty()
-                        && !saved.isOf(dataDirectory)
-                        && new File(saved.directory(), "config.yaml").exists();
+        boolean copy = isCopy(saved, dataDirectory);
         var ports = select(saved, List.of(ClusterSetting.PORT, ClusterSetting.STATE_PORT));
         var options = portableOptions(saved);
         options.putAll(

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
@@ -12,6 +14,7 @@ import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.store.StoredObjects;
+import dev.kaptan.standalone.volumes.OutdatedPods;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.standalone.volumes.VolumeReconciler;
 import dev.kaptan.state.ratis.ClusterTokenFile;
@@ -189,33 +192,55 @@ public record RestoredStoreAdapter(ClusterOptions options) {
         return node.isEmpty() || local.contains(node);
     }
 
-    /** Lets a Pod start again. Its containers and its IP belong to the original cluster. */
+    /** Takes a Pod whose containers are gone out of its Services, before its agent notices. */
+    static void markUnready(ObjectNode pod) {
+        for (var condition : Json.objectsAt(pod, "status", "conditions")) {
+            if (Json.text(condition, "type").matches("Ready|ContainersReady")) {
+                condition.put("status", "False");
+            }
+        }
+        Json.objectsAt(pod, "status", "containerStatuses")
+                .forEach(each -> each.put("ready", false));
+    }
+
+    /**
+     * Lets a Pod be admitted again. Its IP belongs to the original cluster. The agent concludes
+     * from the statuses of its containers which of them have run.
+     */
     static void resetStatus(ObjectNode pod) {
         if (Json.text(pod, "status", "phase").matches("Pending|Running")) {
-            var status =
-                    pod.withObjectProperty("status")
-                            .retain("qosClass", "conditions", "resourceClaimStatuses")
-                            .put("phase", "Pending");
-            if (status.path("conditions") instanceof ArrayNode conditions) {
-                conditions.removeIf(each ->
-                        Json.text(each, "type")
-                                .matches(
-                                        "Ready|ContainersReady|Initialized|PodReadyToStartContainers"));
-            }
+            markUnready(pod);
+            pod.withObjectProperty("status")
+                    .retain(
+                            "qosClass",
+                            "conditions",
+                            "resourceClaimStatuses",
+                            "initContainerStatuses",
+                            "containerStatuses",
+                            "ephemeralContainerStatuses")
+                    .put("phase", "Pending");
         }
     }
 
-    /** Clusters that share a Docker engine tell their containers apart only by these UIDs. */
-    private void renewPodUids(StoredObjects objects, Set<String> local) {
+    /**
+     * Clusters that share a Docker engine tell their containers apart only by these UIDs. An
+     * attempt after a crash derives the same ones, which the Pods' volumes may have got already.
+     */
+    private void renewPodUids(StoredObjects objects, Set<String> local) throws IOException {
+        var directory = options.dataDirectory();
+        var salt = ClusterTokenFile.of(member(directory), "") + directory;
         var renewed = new HashMap<String, String>();
         objects.edit(
                 "pods/",
                 pod -> {
+                    var uid = Json.text(pod, "metadata", "uid");
                     if (isLocal(pod, local)) {
                         renewed.put(
-                                Json.text(pod, "metadata", "uid"), UUID.randomUUID().toString());
+                                uid,
+                                UUID.nameUUIDFromBytes((salt + uid).getBytes(UTF_8)).toString());
                     }
                 });
+        new OutdatedPods(new DataDirectoryLayout(directory)).renewUids(renewed);
         if (!renewed.isEmpty()) {
             objects.edit(
                     "",

@@ -10,6 +10,7 @@ import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.store.StoredObjects;
+import dev.kaptan.standalone.volumes.ExternalVolumes;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.KeyValue;
@@ -109,6 +110,24 @@ public record SavedCluster(
         } catch (IllegalArgumentException | StoreException e) {
             throw Objects.requireNonNull(archive).refusal(e);
         }
+    }
+
+    /** Returns the volumes that a cluster which starts from it shares with the original. */
+    public ExternalVolumes externalVolumes(Path dataDirectory) throws IOException {
+        var volumes =
+                new ExternalVolumes(
+                        identity(""),
+                        directory != null || (archive != null && !archive.trees().isEmpty()));
+        try (var objects = new StoredObjects(store, dataDirectory)) {
+            objects.readAll("persistentvolumes/", null).forEach(volumes::addPersistentVolume);
+            for (var entry : objects.under("")) {
+                var object = objects.read(entry);
+                if (object != null) {
+                    volumes.addPodVolumes(object);
+                }
+            }
+        }
+        return volumes;
     }
 
     /** Returns the Service ranges, or null if they are unknown or no Service depends on them. */

@@ -73,7 +73,8 @@ public record SnapshotExporter(
                 key == null || passphrase == null ? StoredValueCipher.NONE : key.unlock(passphrase);
         try (var archive = BackupArchive.in(dataDirectory)) {
             var directory = archive.directory();
-            new SnapshotWriter(dataDirectory).write(directory, store, withVolumes);
+            new SnapshotWriter(dataDirectory)
+                    .write(directory, store, withVolumes, System.err::println);
             var manifest =
                     Objects.requireNonNull(
                             SavedCluster.readManifest(directory.resolve(SnapshotManifest.FILE)));

@@ -1,12 +1,17 @@
 package dev.kaptan.standalone.snapshot;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.config.StoreTopology;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.store.StoredObjects;
+import dev.kaptan.standalone.volumes.OutdatedPods;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.standalone.volumes.VolumeReconciler;
 import dev.kaptan.state.restore.RestoredClusterState;
@@ -79,6 +84,7 @@ public record SnapshotRestorer(Path dataDirectory) {
             if (savedVolumes != null) {
                 names.addAll(volumes.stage(savedVolumes));
             }
+            new OutdatedPods(new DataDirectoryLayout(dataDirectory)).mark();
             staged.commit(names);
         } finally {
             volumes.replacer().finish();
@@ -95,6 +101,22 @@ public record SnapshotRestorer(Path dataDirectory) {
         try (var objects = new StoredObjects(saved.store(), dataDirectory)) {
             // They would keep the original's API servers in the Service "kubernetes".
             objects.delete("masterleases/");
+            if (origin != null && (saved.isExport() || !hasManifestsOf(origin))) {
+                // Other manifests would prune everything that those of the original have created.
+                objects.deleteOne(ManifestReconciler.INVENTORY);
+            }
+            if (!ClusterMetadata.read(dataDirectory).isSimulated()) {
+                var nodes =
+                        DataDirectoryLayout.children(
+                                new DataDirectoryLayout(dataDirectory).nodeDirectories());
+                objects.edit(
+                        "pods/",
+                        pod -> {
+                            if (nodes.contains(Json.text(pod, "spec", "nodeName"))) {
+                                RestoredStoreAdapter.markUnready(pod);
+                            }
+                        });
+            }
             if (saved.isExport()) {
                 if (origin != null && !origin.isOf(dataDirectory)) {
                     NodePortReallocator.reallocate(objects, new SplittableRandom());
@@ -112,6 +134,12 @@ public record SnapshotRestorer(Path dataDirectory) {
                     savedVolumes,
                     origin == null ? List.of() : origin.nodeNames());
         }
+    }
+
+    private boolean hasManifestsOf(SnapshotManifest origin) throws IOException {
+        return Objects.equals(
+                origin.options().get(ClusterSetting.MANIFESTS.key()),
+                new ConfigFile(dataDirectory).read().get(ClusterSetting.MANIFESTS));
     }
 
     /**

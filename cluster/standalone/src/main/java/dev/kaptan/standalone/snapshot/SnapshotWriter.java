@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.snapshot;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.net.IpPrefix;
@@ -13,17 +14,25 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.store.StoredObjects;
+import dev.kaptan.standalone.volumes.ExternalVolumes;
 import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.client.StoreBackup;
 import dev.kaptan.state.client.StoreClient;
+import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Writes a cluster's store, volumes and identity to a directory, for a snapshot, backup or export.
@@ -34,29 +43,103 @@ public record SnapshotWriter(Path dataDirectory) {
     }
 
     /**
-     * Fills an empty directory.
+     * Fills an empty directory with a state that a power failure could have left (ADR 133).
      *
      * @param store the running store; null if the cluster is stopped
+     * @param warnings receives what such a state would also have, before anything is written
      */
-    public BackupFile.Summary write(Path into, @Nullable StoreClient store, boolean withVolumes)
+    public BackupFile.Summary write(
+            Path into, @Nullable StoreClient store, boolean withVolumes, Consumer<String> warnings)
             throws IOException {
-        var state = into.resolve(SnapshotFile.STATE);
-        var summary =
-                store == null
-                        ? StoreBackup.take(
-                                new MemberDataDirectory(
-                                        dataDirectory.resolve(StoreMember.directory(0))),
-                                state)
-                        : StoreBackup.take(store, state);
-        if (withVolumes && VolumeData.isSupported()) {
-            new VolumeData(dataDirectory).copyTo(into);
-        }
         // A restored store that has not started yet still belongs to its origin.
         var origin = RestoredStoreAdapter.origin(dataDirectory);
-        DurableFiles.write(
-                into.resolve(SnapshotManifest.FILE),
-                (origin == null ? describe() : origin).toJson());
-        return summary;
+        var manifest = origin == null ? describe() : origin;
+        boolean copiesVolumes = withVolumes && VolumeData.isSupported();
+        var member = new MemberDataDirectory(dataDirectory.resolve(StoreMember.directory(0)));
+        var stopped = store == null ? member.read() : new MvccStore();
+        if (copiesVolumes) {
+            try (var objects = new StoredObjects(stopped, dataDirectory)) {
+                warnOfUnsaved(manifest, prefix -> objects.readAll(prefix, store), warnings);
+            } catch (IOException damagedKeys) {
+                warnings.accept(
+                        "Warning: cannot check which volumes are saved: "
+                                + damagedKeys.getMessage());
+            }
+        }
+        try (var backup = new BackupAtMoment(store)) {
+            if (copiesVolumes) {
+                new VolumeData(dataDirectory).copyTo(into, backup);
+            }
+            var state = into.resolve(SnapshotFile.STATE);
+            var summary =
+                    store == null ? StoreBackup.take(stopped, state) : backup.writeTo(store, state);
+            DurableFiles.write(into.resolve(SnapshotManifest.FILE), manifest.toJson());
+            return summary;
+        }
+    }
+
+    private void warnOfUnsaved(
+            SnapshotManifest manifest,
+            Function<String, List<ObjectNode>> objects,
+            Consumer<String> warnings)
+            throws IOException {
+        var external = new ExternalVolumes(manifest, true);
+        objects.apply("persistentvolumes/").forEach(external::addPersistentVolume);
+        if (!external.isEmpty()) {
+            warnings.accept(
+                    "Warning: only the standard volumes of this host are saved, so a load does not"
+                            + " take back: "
+                            + external
+                            + ".");
+        }
+        if (manifest.options().containsKey(ClusterSetting.APISERVER_ADVERTISE_ADDRESS.key())
+                && objects.apply("minions/").stream()
+                        .anyMatch(node ->
+                                !manifest.nodeNames()
+                                        .contains(Json.text(node, "metadata", "name")))) {
+            warnings.accept(
+                    "Warning: a load does not take back the containers and emptyDir volumes of"
+                            + " other hosts.");
+        }
+        if (new VolumeData(dataDirectory).omitsEmptyDirs()) {
+            warnings.accept(
+                    "Warning: only root can save emptyDir volumes, so a load does not take them"
+                            + " back.");
+        }
+    }
+
+    /** Fixes the revision of a running store while the volumes are frozen. */
+    private static final class BackupAtMoment implements VolumeData.Moment, AutoCloseable {
+        private final @Nullable StoreClient store;
+        private @Nullable StoreBackup begun;
+
+        BackupAtMoment(@Nullable StoreClient store) {
+            this.store = store;
+        }
+
+        @Override
+        public void begin() throws IOException {
+            close();
+            begun = store == null ? null : StoreBackup.begin(store);
+        }
+
+        @Override
+        public void end() throws IOException {
+            if (begun != null) {
+                begun.awaitRevision();
+            }
+        }
+
+        BackupFile.Summary writeTo(StoreClient running, Path file) throws IOException {
+            return begun == null ? StoreBackup.take(running, file) : begun.writeTo(file);
+        }
+
+        @Override
+        public void close() {
+            if (begun != null) {
+                begun.close();
+            }
+        }
     }
 
     /** Returns the cluster's present identity. */

@@ -27,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Named snapshots of a cluster's store and volumes, kept in {@code snapshots} in the data
@@ -82,15 +83,22 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      * Saves a snapshot, replacing any of that name.
      *
      * @param store the running store; null if the cluster is stopped
+     * @param warnings as for {@link SnapshotWriter#write}
      */
-    public String save(String name, @Nullable StoreClient store, boolean withVolumes)
+    public String save(
+            String name,
+            @Nullable StoreClient store,
+            boolean withVolumes,
+            Consumer<String> warnings)
             throws IOException {
         var previous = directory(name);
         var unfinished = unfinished(name);
         remove(unfinished);
         try {
             DurableFiles.createDirectories(unfinished);
-            var summary = new SnapshotWriter(dataDirectory).write(unfinished, store, withVolumes);
+            var summary =
+                    new SnapshotWriter(dataDirectory)
+                            .write(unfinished, store, withVolumes, warnings);
             // Copy the encryption keys after the backup, so that they include any key added
             // meanwhile.
             if (Files.exists(keys().path())) {

@@ -8,6 +8,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.gateway.kms.KmsPluginPool;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.mvcc.KeyRange;
 import dev.kaptan.state.mvcc.KeyValue;
 import dev.kaptan.state.mvcc.KvOperation;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The API objects in a store that no member is serving, with the keys of a data directory. */
@@ -79,8 +81,27 @@ public final class StoredObjects implements AutoCloseable {
 
     /** Returns an entry's object, or null if it cannot be decrypted or is not JSON. */
     public @Nullable ObjectNode read(KeyValue entry) {
+        return read(key(entry), entry.value());
+    }
+
+    /**
+     * Returns the readable objects under a prefix that ends with a slash.
+     *
+     * @param running a store to read instead of this one
+     */
+    public List<ObjectNode> readAll(String prefix, @Nullable StoreClient running) {
+        var start = REGISTRY + prefix;
+        var objects =
+                running == null
+                        ? under(prefix).stream().map(this::read)
+                        : running.values(start, start.replaceFirst("/$", "0")).entrySet().stream()
+                                .map(each -> read(each.getKey(), each.getValue()));
+        return objects.filter(Objects::nonNull).toList();
+    }
+
+    private @Nullable ObjectNode read(String key, byte[] value) {
         try {
-            return Json.parseObject(cipher.open(key(entry), entry.value()));
+            return Json.parseObject(cipher.open(key, value));
         } catch (StoreException | MalformedBodyException unreadable) {
             return null;
         }
@@ -111,9 +132,13 @@ public final class StoredObjects implements AutoCloseable {
     }
 
     public void delete(String prefix) {
-        under(prefix)
-                .forEach(entry ->
-                        store.apply(new KvOperation.Delete(KeyRange.single(entry.key()), false)));
+        under(prefix).forEach(entry -> deleteOne(key(entry).substring(REGISTRY.length())));
+    }
+
+    /** Deletes the object whose key is {@code /registry/} and a name, if it exists. */
+    public void deleteOne(String name) {
+        store.apply(
+                new KvOperation.Delete(KeyRange.single((REGISTRY + name).getBytes(UTF_8)), false));
     }
 
     @Override

@@ -25,11 +25,16 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
- * The directories of the PersistentVolumes and VolumeSnapshots of this host's nodes. A copy has the
- * same layout as the data directory: {@code nodes/NODE/volumes/NAME} (ADR 79).
+ * The directories of the PersistentVolumes, VolumeSnapshots and {@link EmptyDirs} of this host's
+ * nodes. A copy has the same layout as the data directory: {@code nodes/NODE/volumes/NAME} (ADR
+ * 79).
  */
 public record VolumeData(Path dataDirectory) {
 
@@ -37,9 +42,18 @@ public record VolumeData(Path dataDirectory) {
 
     static final String NODES = "nodes";
     static final String VOLUMES = "volumes";
-    private static final List<String> KINDS = List.of(VOLUMES, "snapshots");
+    private static final List<String> KINDS = List.of(VOLUMES, "snapshots", EmptyDirs.KIND);
     private static final String PRECOPY = "precopy";
-    private static final int ATTEMPTS = 3;
+    private static final int ATTEMPTS = 5;
+
+    /** Other state that is saved at the same moment as the volumes. */
+    public interface Moment {
+        /** Called once the volumes are frozen. A later call replaces the earlier attempt. */
+        void begin() throws IOException;
+
+        /** Called before they thaw. Returns once later changes cannot affect what is saved. */
+        void end() throws IOException;
+    }
 
     private PodPauser pauser() {
         return new PodPauser(new DataDirectoryLayout(dataDirectory));
@@ -77,9 +91,45 @@ public record VolumeData(Path dataDirectory) {
     public static int count(Path root) throws IOException {
         int count = 0;
         for (var parent : parents(root)) {
-            count += directoriesIn(root.resolve(parent)).size();
+            count +=
+                    parent.endsWith("/" + EmptyDirs.KIND)
+                            ? 0
+                            : directoriesIn(root.resolve(parent)).size();
         }
         return count;
+    }
+
+    /** Returns whether a data directory or a copy has nothing that {@link #copyTo} would copy. */
+    public static boolean isEmpty(Path root) throws IOException {
+        return directories(root).isEmpty();
+    }
+
+    /** Returns where each volume of a data directory or of a copy is, by its path in a copy. */
+    private static SortedMap<String, Path> directories(Path root) throws IOException {
+        var all = new TreeMap<String, Path>();
+        for (var parent : parents(root)) {
+            var directory = root.resolve(parent);
+            directoriesIn(directory)
+                    .forEach(name -> all.put(parent + "/" + name, directory.resolve(name)));
+            if (directory.endsWith(EmptyDirs.KIND) && EmptyDirs.canBeSaved()) {
+                var live = new EmptyDirs(directory.resolveSibling(""));
+                if (!live.areReplaced() || !OutdatedPods.areOn(live.node())) {
+                    live.onDisk().forEach((name, volume) -> all.put(parent + "/" + name, volume));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns whether Pods have {@code emptyDir} volumes that {@link #copyTo} must leave out. */
+    public boolean omitsEmptyDirs() throws IOException {
+        var nodes = dataDirectory.resolve(NODES);
+        for (var node : EmptyDirs.canBeSaved() ? List.<String>of() : children(nodes)) {
+            if (!new EmptyDirs(nodes.resolve(node)).onDisk().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether {@link #copyTo} has written to the directory, even without any volume. */
@@ -91,11 +141,7 @@ public record VolumeData(Path dataDirectory) {
      * Copies all volumes as they are at one moment. The Pods that use them are paused only while
      * the files that have changed recently are copied.
      */
-    public void copyTo(Path target) throws IOException {
-        createPrivate(target.resolve(NODES));
-        if (count(dataDirectory) == 0) {
-            return;
-        }
+    public void copyTo(Path target, Moment moment) throws IOException {
         var run = Files.createDirectories(new DataDirectoryLayout(dataDirectory).run());
         try (var lock =
                 FileChannel.open(
@@ -103,13 +149,16 @@ public record VolumeData(Path dataDirectory) {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE)) {
             lock.lock();
-            for (int attempt = 1; !copyPaused(target); attempt++) {
+            for (int attempt = 1; !copyPaused(target, moment); attempt++) {
                 if (attempt == ATTEMPTS) {
-                    throw new IOException("containers keep starting, or cannot be paused");
+                    throw new IOException(
+                            "volumes or their containers keep changing, or cannot be paused");
                 }
                 SafeTreeRemover.remove(target, NODES);
             }
-            sync(target);
+            if (!isEmpty(target)) {
+                sync(target);
+            }
         } catch (IOException e) {
             throw new IOException(
                     "cannot copy the volumes (%s): --without-volumes saves only the objects"
@@ -118,14 +167,17 @@ public record VolumeData(Path dataDirectory) {
         }
     }
 
-    /** Returns false if a container ran during the copy, which may then be inconsistent. */
-    private boolean copyPaused(Path target) throws IOException {
+    /**
+     * Returns false if the volumes have changed during the copy, which may then be inconsistent.
+     */
+    private boolean copyPaused(Path target, Moment moment) throws IOException {
+        createPrivate(target.resolve(NODES));
         var users = users();
         pauser().resume();
         try {
             var precopy =
                     users.running().isEmpty() ? Precopy.none() : precopy(target.resolve(PRECOPY));
-            return copyPaused(target, users, precopy);
+            return copyPaused(target, moment, users, precopy);
         } finally {
             SafeTreeRemover.remove(target, PRECOPY);
         }
@@ -135,20 +187,18 @@ public record VolumeData(Path dataDirectory) {
     private Precopy precopy(Path into) throws IOException {
         var precopy = Precopy.begin(dataDirectory);
         try {
-            for (var parent : parents(dataDirectory)) {
-                copyAll(
-                        dataDirectory.resolve(parent),
-                        into.resolve(parent),
-                        (from, to) ->
-                                DirectoryCopier.precopy(from, to, precopy, this::requireSpace));
-            }
+            copyAll(
+                    directories(dataDirectory),
+                    into::resolve,
+                    (from, to) -> DirectoryCopier.precopy(from, to, precopy, this::requireSpace));
         } catch (IOException e) {
             LOG.debug("The volumes change too fast to be copied early", e);
         }
         return precopy;
     }
 
-    private boolean copyPaused(Path target, VolumeUsers users, Precopy precopy) throws IOException {
+    private boolean copyPaused(Path target, Moment moment, VolumeUsers users, Precopy precopy)
+            throws IOException {
         var running = users.running();
         var onExit = new Thread(this::resumeOnExit);
         Runtime.getRuntime().addShutdownHook(onExit);
@@ -156,12 +206,14 @@ public record VolumeData(Path dataDirectory) {
             if (!running.isEmpty() && !users.running().isEmpty()) {
                 return false;
             }
-
-            for (var parent : parents(dataDirectory)) {
-                copyAll(dataDirectory.resolve(parent), target.resolve(parent), precopy);
-            }
+            var directories = directories(dataDirectory);
+            moment.begin();
+            copyAll(directories, target::resolve, precopy);
             // A container may have started, or the lease may have expired.
-            return users.running().isEmpty();
+            boolean frozen = users.running().isEmpty();
+            moment.end();
+            // The agents go on creating and deleting volumes.
+            return frozen && directories.equals(directories(dataDirectory));
         } finally {
             Runtime.getRuntime().removeShutdownHook(onExit);
         }
@@ -180,24 +232,30 @@ public record VolumeData(Path dataDirectory) {
         void copy(Path source, Path target) throws IOException;
     }
 
-    private void copyAll(Path from, Path into, Precopy precopy) throws IOException {
+    private void copyAll(
+            Map<String, Path> directories, Function<String, Path> targets, Precopy precopy)
+            throws IOException {
         copyAll(
-                from,
-                into,
+                directories,
+                targets,
                 (source, target) ->
                         DirectoryCopier.copyWithoutSync(
                                 source, target, precopy, this::requireSpace));
     }
 
-    private static void copyAll(Path from, Path into, Copier copier) throws IOException {
-        createPrivate(into);
-        for (var name : directoriesIn(from)) {
+    private static void copyAll(
+            Map<String, Path> directories, Function<String, Path> targets, Copier copier)
+            throws IOException {
+        for (var each : directories.entrySet()) {
+            var source = each.getValue();
+            var target = targets.apply(each.getKey());
+            createPrivate(target.resolveSibling(""));
             try {
-                copier.copy(from.resolve(name), into.resolve(name));
+                copier.copy(source, target);
             } catch (IOException e) {
                 // A volume may be deleted during the copy.
-                if (Files.exists(from.resolve(name))) {
-                    throw new IOException(name + ": " + FileErrors.message(e), e);
+                if (Files.exists(source)) {
+                    throw new IOException(source.getFileName() + ": " + FileErrors.message(e), e);
                 }
             }
         }
@@ -246,13 +304,10 @@ public record VolumeData(Path dataDirectory) {
      * @return the names to commit with {@link #replacer}
      */
     public List<String> stage(Path saved) throws IOException {
+        var directories = directories(saved);
         var names = new TreeSet<String>();
-        for (var root : List.of(saved, dataDirectory)) {
-            for (var parent : parents(root)) {
-                if (!directoriesIn(root.resolve(parent)).isEmpty()) {
-                    names.add(parent);
-                }
-            }
+        for (var each : List.of(directories, directories(dataDirectory))) {
+            each.keySet().forEach(path -> names.add(path.substring(0, path.lastIndexOf('/'))));
         }
         if (names.isEmpty()) {
             return List.of();
@@ -261,7 +316,10 @@ public record VolumeData(Path dataDirectory) {
         for (var name : names) {
             var staged = replacer().stage(name);
             Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rwx------"));
-            copyAll(saved.resolve(name), staged, Precopy.none());
+            copyAll(
+                    directories.subMap(name + "/", name + "0"),
+                    path -> staged.resolve(Path.of(path).getFileName()),
+                    Precopy.none());
         }
         sync(dataDirectory);
         users().remove();

@@ -24,7 +24,10 @@ import java.util.regex.Pattern;
 /** Makes the volume directories of this host and a store that is being restored match. */
 public final class VolumeReconciler {
 
-    private static final Pattern DIRECTORY =
+    /** Starts the name of a volume that the agent has provisioned. */
+    static final String PROVISIONED = "pvc-";
+
+    static final Pattern DIRECTORY =
             Pattern.compile(".*/nodes/([a-z0-9][-a-z0-9.]*)/volumes/([a-z0-9][-a-z0-9.]*)");
 
     private final Path nodes;
@@ -82,7 +85,7 @@ public final class VolumeReconciler {
                 nodes.resolve(parts.group(1)).resolve(VolumeData.VOLUMES).resolve(parts.group(2));
         if (here.toString().equals(path)) {
             referenced.add(here);
-        } else if (parts.group(2).startsWith("pvc-") || isSaved(here)) {
+        } else if (parts.group(2).startsWith(PROVISIONED) || isSaved(here)) {
             referenced.add(here);
             local.put("path", here.toString());
             store.write(entry, volume);

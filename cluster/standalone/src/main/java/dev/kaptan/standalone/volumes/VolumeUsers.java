@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The containers of the Pods that have a volume of this host's nodes. */
+/** The containers of the Pods that have a volume of {@link VolumeData}. */
 record VolumeUsers(DataDirectoryLayout layout) {
 
     private @Nullable String dockerHost() {
@@ -28,7 +28,9 @@ record VolumeUsers(DataDirectoryLayout layout) {
         var pods = layout.nodeDirectories().resolve(node).resolve("pods");
         for (var uid : DataDirectoryLayout.children(pods)) {
             try {
-                if (usesVolumeOf(node, pods.resolve(uid).resolve("volumes/kubernetes.io~claim"))) {
+                if (usesVolumeOf(node, pods.resolve(uid).resolve("volumes/kubernetes.io~claim"))
+                        || (EmptyDirs.canBeSaved()
+                                && !new EmptyDirs(pods.resolveSibling("")).onDisk(uid).isEmpty())) {
                     uids.add(uid);
                 }
             } catch (NoSuchFileException removed) {
@@ -60,10 +62,7 @@ record VolumeUsers(DataDirectoryLayout layout) {
         return new PodContainers(layout).running(uids);
     }
 
-    /**
-     * Removes the containers, which would keep the replaced directories mounted. The agent creates
-     * new ones.
-     */
+    /** Removes the containers, which would go on writing into the replaced directories. */
     void remove() throws IOException {
         new PodPauser(layout).resume();
         if (running().isEmpty()) {
@@ -74,7 +73,7 @@ record VolumeUsers(DataDirectoryLayout layout) {
                         layout.directory(),
                         dockerHost() == null ? ClusterMetadata.EMBEDDED : dockerHost());
         for (var node : DataDirectoryLayout.children(layout.nodeDirectories())) {
-            new StoppedNodeCleaner(layout.directory(), node).remove(engine, pods(node));
+            new StoppedNodeCleaner(layout.directory(), node).kill(engine, pods(node)::contains);
         }
         if (!running().isEmpty()) {
             throw new IOException("the containers that use the volumes could not be stopped");

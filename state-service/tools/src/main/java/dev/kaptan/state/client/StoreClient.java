@@ -87,6 +87,25 @@ public final class StoreClient implements AutoCloseable {
         return found.getKvsCount() == 0 ? null : found.getKvs(0).getValue().toByteArray();
     }
 
+    /**
+     * Returns the values of the keys in {@code [start, end)} as one member has them, by their keys.
+     *
+     * @throws StoreUnreachableException if no member responds
+     */
+    public Map<String, byte[]> values(String start, String end) {
+        var request =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(start))
+                        .setRangeEnd(ByteString.copyFromUtf8(end))
+                        .setSerializable(true)
+                        .build();
+        var values = new LinkedHashMap<String, byte[]>();
+        for (var entry : KVGrpc.newBlockingStub(anyChannel()).range(request).getKvsList()) {
+            values.put(entry.getKey().toStringUtf8(), entry.getValue().toByteArray());
+        }
+        return values;
+    }
+
     /** Returns the configured endpoints, in order. */
     public List<URI> uris() {
         return endpoints.uris();
@@ -94,7 +113,11 @@ public final class StoreClient implements AutoCloseable {
 
     /** Requests the status of one member. */
     StatusResponse status(URI uri) {
-        return MaintenanceGrpc.newBlockingStub(channelTo(uri))
+        return status(channelTo(uri));
+    }
+
+    static StatusResponse status(ManagedChannel member) {
+        return MaintenanceGrpc.newBlockingStub(member)
                 .withDeadlineAfter(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .status(StatusRequest.getDefaultInstance());
     }

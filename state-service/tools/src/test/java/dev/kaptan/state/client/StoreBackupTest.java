@@ -86,6 +86,18 @@ class StoreBackupTest {
     }
 
     @Test
+    void aBegunBackupHasNoWriteAfterItsRevisionIsFixed() throws Exception {
+        put(1);
+        StoreBackup.begin(client).close();
+        try (var backup = StoreBackup.begin(client)) {
+            backup.awaitRevision();
+            put(2);
+
+            assertThat(backup.writeTo(directory.resolve("backup")).keys()).isOne();
+        }
+    }
+
+    @Test
     void aStoppedMemberYieldsTheSameBackup() throws Exception {
         put(1);
         put(2);
