@@ -143,6 +143,7 @@ final class InMemoryNode implements AutoCloseable {
         private final PodWorkers workers;
         private volatile @Nullable Pod pod;
         private volatile String uid = "";
+        private long version;
 
         Agent(VirtualTime time, Workspace workspace) {
             this.time = time;
@@ -154,7 +155,7 @@ final class InMemoryNode implements AutoCloseable {
 
         Observation perform(NodeScenario.NodeStep step) {
             scenario.perform(step, containers);
-            deliver(scenario.resource().get());
+            refresh();
             if (step.changesSource()) {
                 workers.retryConfigErrors(uid);
             }
@@ -183,8 +184,15 @@ final class InMemoryNode implements AutoCloseable {
             return observation;
         }
 
+        /** Holds the lock while it reads, so that the Pod is not delivered after its deletion. */
+        private synchronized void refresh() {
+            deliver(scenario.resource().get());
+        }
+
+        /** The worker and the scenario both write, so their results can arrive out of order. */
         private synchronized void deliver(@Nullable Pod next) {
-            if (next != null && !next.equals(pod)) {
+            if (next != null && versionOf(next) > version) {
+                version = versionOf(next);
                 uid = next.getMetadata().getUid();
                 scenario.timeline.add(next);
             } else if (next == null && pod != null) {
@@ -194,6 +202,10 @@ final class InMemoryNode implements AutoCloseable {
             }
             pod = next;
             workers.wake(uid);
+        }
+
+        private static long versionOf(Pod object) {
+            return Long.parseLong(object.getMetadata().getResourceVersion());
         }
 
         private PodWorkers wire(ContainerRuntime runtime) {
