@@ -92,6 +92,7 @@ class MissingRulesTest {
                 directory.resolve("data"),
                 new TestPki(directory),
                 runtime,
+                "--kaptan.agent.cluster-cidr=203.0.113.0/24", // no bridge of this host is in it
                 "--kaptan.agent.service-proxy.enabled=true",
                 "--kaptan.agent.service-proxy.in-container=true",
                 "--kaptan.agent.service-proxy.kubeconfig=" + kubeconfig);

@@ -20,6 +20,7 @@ final class ShardRunner {
     static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private static final Duration BUILD_TIMEOUT = Duration.ofHours(2);
+    private static final Duration RESET_TIMEOUT = Duration.ofMinutes(2);
     private static final String DISTRIBUTION = "KAPTAN_DIST";
 
     /** Marks the processes of a run, because a test's cluster detaches itself. */
@@ -162,31 +163,64 @@ final class ShardRunner {
             }
             return exited ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
         } finally {
-            Stream.concat(process.descendants(), Stream.of(process.toHandle()))
-                    .forEach(ProcessHandle::destroyForcibly);
-            killMarked();
+            kill(Stream.concat(process.descendants(), Stream.of(process.toHandle())));
         }
     }
 
     /** Kills the current run, which then has no result. */
     void stop() {
         stopped = true;
-        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
-        killMarked();
+        kill(ProcessHandle.current().descendants());
     }
 
-    private void killMarked() {
-        ProcessHandle.allProcesses().filter(this::isMarked).forEach(ProcessHandle::destroyForcibly);
+    /** Kills the tests, resets the clusters that they leave, and kills what remains of those. */
+    private synchronized void kill(Stream<ProcessHandle> tests) {
+        var clusters = marked().flatMap(ShardRunner::dataDirectoryOf).distinct().toList();
+        tests.forEach(ProcessHandle::destroyForcibly);
+        clusters.forEach(this::reset);
+        marked().forEach(ProcessHandle::destroyForcibly);
     }
 
-    private boolean isMarked(ProcessHandle process) {
+    private static Stream<String> dataDirectoryOf(ProcessHandle process) {
+        return procFile(process, "cmdline").stream()
+                .dropWhile(argument -> !argument.equals("--data-dir"))
+                .skip(1)
+                .limit(1);
+    }
+
+    /** A killed cluster would keep its containers, its networks and its ranges of addresses. */
+    private void reset(String dataDirectory) {
         try {
-            return Files.readString(
-                            Path.of("/proc/" + process.pid() + "/environ"),
-                            StandardCharsets.ISO_8859_1)
-                    .contains(MARKER + "=" + id);
+            var process =
+                    new ProcessBuilder(
+                                    root + "/cli/target/kaptan/bin/kaptan",
+                                    "reset",
+                                    "--force",
+                                    "--data-dir",
+                                    dataDirectory)
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.appendTo(log("reset").toFile()))
+                            .start();
+            process.waitFor(RESET_TIMEOUT);
+            process.destroyForcibly();
+        } catch (IOException e) {
+            System.err.println("qualify: cannot reset " + dataDirectory + ": " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Stream<ProcessHandle> marked() {
+        return ProcessHandle.allProcesses()
+                .filter(process -> procFile(process, "environ").contains(MARKER + "=" + id));
+    }
+
+    private static List<String> procFile(ProcessHandle process, String name) {
+        try {
+            var bytes = Files.readAllBytes(Path.of("/proc/" + process.pid(), name));
+            return List.of(new String(bytes, StandardCharsets.UTF_8).split("\0"));
         } catch (IOException exitedOrNotLinux) {
-            return false;
+            return List.of();
         }
     }
 }

@@ -7,6 +7,8 @@ import dev.kaptan.build.Checkout;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +70,22 @@ class QualificationTest {
                 new Qualification(checkout.root(), List.of(arguments), new PrintStream(output))
                         .run();
         return code + ":" + Files.readString(runs);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aClusterThatATestLeavesIsReset() throws Exception {
+        checkout.write("cli/target/kaptan/bin/kaptan", "#!/bin/sh\necho \"$@\" >\"$0.called\"\n");
+        checkout.run("chmod +x cli/target/kaptan/bin/kaptan");
+        checkout.write(
+                "target/B",
+                "setsid sh -c 'touch target/up; sleep 60; :' --data-dir /left >/dev/null & until"
+                        + " [ -e target/up ]; do sleep 0.1; done; kill $$\n");
+
+        assertThatThrownBy(this::qualify).isInstanceOf(InterruptedException.class);
+
+        assertThat(checkout.root().resolve("cli/target/kaptan/bin/kaptan.called"))
+                .hasContent("reset --force --data-dir /left");
     }
 
     @Test
