@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,12 +40,7 @@ class StatusIT {
             for (int i = 0; i < 100; i++) {
                 new ControlSocket(layout.clusterSocket()).call("status", "TABLE");
             }
-            // fabric8 leaves a closed client's sockets to the garbage collector.
-            Polling.await("the release of the reports' files")
-                    .until(() -> {
-                        new ControlSocket(layout.clusterSocket()).call("status", "TABLE");
-                        return descriptors.list().length < before + 50;
-                    });
+            assertThat(descriptors.list().length).as("open files").isLessThan(before + 50);
 
             Platform.current().setSuspended(process, true);
             var frozen = cluster.plainLauncher("status");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.kaptan.testing.PartitioningProxy;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -79,6 +81,22 @@ class NetworkClientFactoryTest {
         streams.getFirst().write('x');
         streams.getFirst().flush();
         assertThat(watch.read()).isEqualTo('x');
+    }
+
+    @Test
+    void closingTheClientClosesItsConnections() throws Exception {
+        var watch = open().get().body();
+
+        client.close();
+
+        Polling.await("the end of the connection")
+                .untilAsserted(() ->
+                        assertThatIOException()
+                                .isThrownBy(() -> {
+                                    streams.getFirst().write('x');
+                                    streams.getFirst().flush();
+                                }));
+        Reference.reachabilityFence(watch);
     }
 
     private CompletableFuture<HttpResponse<InputStream>> open() {

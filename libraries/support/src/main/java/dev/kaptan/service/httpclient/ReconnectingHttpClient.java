@@ -47,7 +47,8 @@ public final class ReconnectingHttpClient extends HttpClient {
 
     /** Returns a builder for calls that have timeouts. A reconnection lets them complete. */
     public static Builder forCalls(EnvironmentProxySelector proxies, SSLContext tls) {
-        return new ReconnectingBuilder(proxies.client(tls), CALL_SILENCE, HttpClient::shutdown);
+        return new ReconnectingBuilder(
+                proxies.client(tls), CALL_SILENCE, HttpClient::shutdown, client -> {});
     }
 
     /**
@@ -55,9 +56,12 @@ public final class ReconnectingHttpClient extends HttpClient {
      * open requests.
      *
      * @param silence how long the server may leave all requests without a response
+     * @param onBuild receives each client that is built, for a caller that cannot reach it
+     *     otherwise
      */
-    public static Builder forStreams(Builder settings, Duration silence) {
-        return new ReconnectingBuilder(settings, silence, HttpClient::shutdownNow);
+    public static Builder forStreams(
+            Builder settings, Duration silence, Consumer<HttpClient> onBuild) {
+        return new ReconnectingBuilder(settings, silence, HttpClient::shutdownNow, onBuild);
     }
 
     @Override
@@ -183,11 +187,17 @@ public final class ReconnectingHttpClient extends HttpClient {
     }
 
     private record ReconnectingBuilder(
-            Builder settings, Duration silence, Consumer<HttpClient> retire) implements Builder {
+            Builder settings,
+            Duration silence,
+            Consumer<HttpClient> retire,
+            Consumer<HttpClient> onBuild)
+            implements Builder {
 
         @Override
         public HttpClient build() {
-            return new ReconnectingHttpClient(this);
+            var client = new ReconnectingHttpClient(this);
+            onBuild.accept(client);
+            return client;
         }
 
         @Override
