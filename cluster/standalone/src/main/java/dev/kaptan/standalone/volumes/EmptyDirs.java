@@ -2,6 +2,7 @@ package dev.kaptan.standalone.volumes;
 
 import static dev.kaptan.standalone.datadir.DataDirectoryLayout.children;
 
+import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.service.DurableFiles;
@@ -29,7 +30,6 @@ record EmptyDirs(Path node) {
 
     static final String KIND = "empty-dirs";
 
-    private static final String IN_POD = "volumes/kubernetes.io~empty-dir";
     private static final Pattern NAME = Pattern.compile("([-0-9a-f]+)_([-a-z0-9]+)");
 
     /** Containers write as any user, and a user of Docker may be unable to read or own that. */
@@ -41,6 +41,14 @@ record EmptyDirs(Path node) {
         return node.resolve("pods");
     }
 
+    private List<String> uids() throws IOException {
+        return children(pods()).stream().filter(PodDirectories::isUid).toList();
+    }
+
+    private Path of(String uid) {
+        return new PodDirectories(node).emptyDirs(uid);
+    }
+
     private Path loaded() {
         return node.resolve(KIND);
     }
@@ -48,7 +56,7 @@ record EmptyDirs(Path node) {
     /** Returns the volumes on disk, by their names in a copy. */
     Map<String, Path> onDisk() throws IOException {
         var volumes = new TreeMap<String, Path>();
-        for (var uid : children(pods())) {
+        for (var uid : uids()) {
             onDisk(uid).forEach(volume -> volumes.put(uid + "_" + volume.getFileName(), volume));
         }
         return volumes;
@@ -56,7 +64,7 @@ record EmptyDirs(Path node) {
 
     /** A volume in memory is a mount, and so has another device than its parent. */
     List<Path> onDisk(String uid) throws IOException {
-        var parent = pods().resolve(uid).resolve(IN_POD);
+        var parent = of(uid);
         var volumes = new ArrayList<Path>();
         try {
             for (var name : VolumeData.directoriesIn(parent)) {
@@ -78,8 +86,8 @@ record EmptyDirs(Path node) {
 
     /** Empties the volumes in memory, and those that are replaced. No container may use them. */
     void discard() throws IOException {
-        for (var uid : children(pods())) {
-            var parent = pods().resolve(uid).resolve(IN_POD);
+        for (var uid : uids()) {
+            var parent = of(uid);
             HostMounts.detachBelow(parent);
             if (areReplaced()) {
                 VolumeData.remove(parent);
@@ -115,7 +123,7 @@ record EmptyDirs(Path node) {
         for (var name : children(loaded())) {
             var parts = NAME.matcher(name);
             if (parts.matches()) {
-                var parent = pods().resolve(parts.group(1)).resolve(IN_POD);
+                var parent = of(parts.group(1));
                 VolumeData.createPrivate(pods());
                 DurableFiles.createDirectories(parent);
                 DurableFiles.rename(loaded().resolve(name), parent.resolve(parts.group(2)));

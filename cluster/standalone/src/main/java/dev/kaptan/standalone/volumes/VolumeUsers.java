@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.volumes;
 
+import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
@@ -30,6 +31,7 @@ record VolumeUsers(DataDirectoryLayout layout) {
             try {
                 if (usesVolumeOf(node, pods.resolve(uid).resolve("volumes/kubernetes.io~claim"))
                         || (EmptyDirs.canBeSaved()
+                                && PodDirectories.isUid(uid)
                                 && !new EmptyDirs(pods.resolveSibling("")).onDisk(uid).isEmpty())) {
                     uids.add(uid);
                 }

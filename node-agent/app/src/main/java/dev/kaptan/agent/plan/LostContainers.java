@@ -29,7 +29,9 @@ public final class LostContainers {
     /** The ID of their sandbox, which no runtime has. */
     static final String SANDBOX = "lost";
 
-    private static final int KILLED = 137;
+    /** The exit code that the kubelet reports for one. */
+    public static final int KILLED = 137;
+
     private static final String MESSAGE =
             "The container could not be located when the pod was deleted.  The container used to be"
                     + " Running";

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.status;
 
 import dev.kaptan.agent.plan.ContainerStartFailure;
+import dev.kaptan.agent.plan.LostContainers;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.plan.PodPlan;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
  * messages.
  */
 final class ContainerStateGenerator {
-    private static final int KILLED = 137;
 
     /** The limit on termination messages, of which each container has an equal share. */
     private static final int MAX_MESSAGE_BYTES_OF_POD = 12 * 1024;
@@ -226,7 +226,7 @@ final class ContainerStateGenerator {
     private static ContainerState unknown() {
         return new ContainerStateBuilder()
                 .withNewTerminated()
-                .withExitCode(KILLED)
+                .withExitCode(LostContainers.KILLED)
                 .withReason("ContainerStatusUnknown")
                 .withMessage("The container could not be located when the pod was terminated")
                 .endTerminated()

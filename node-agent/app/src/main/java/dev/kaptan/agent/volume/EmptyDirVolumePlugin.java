@@ -20,6 +20,8 @@ import java.util.Objects;
  * Pod.
  */
 final class EmptyDirVolumePlugin implements VolumePlugin {
+    static final String DIRECTORY = "kubernetes.io~empty-dir";
+
     private static final int MODE = 0777;
 
     private static final String ON_DISK = "disk";
@@ -33,7 +35,7 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
 
     @Override
     public String directory() {
-        return "kubernetes.io~empty-dir";
+        return DIRECTORY;
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class PodDirectories {
         return pods;
     }
 
-    static boolean isUid(String name) {
+    public static boolean isUid(String name) {
         return UID.matcher(name).matches();
     }
 
@@ -60,7 +60,16 @@ public final class PodDirectories {
      * @param type the result of {@link VolumePlugin#directory}
      */
     Path volume(String uid, String type, String name) {
-        return of(uid).resolve("volumes").resolve(type).resolve(name);
+        return volumes(uid, type).resolve(name);
+    }
+
+    private Path volumes(String uid, String type) {
+        return of(uid).resolve("volumes").resolve(type);
+    }
+
+    /** Returns the directory that has one for each {@code emptyDir} volume of a Pod. */
+    public Path emptyDirs(String uid) {
+        return volumes(uid, EmptyDirVolumePlugin.DIRECTORY);
     }
 
     /** Returns the file in which a plugin keeps the state of a volume. */
