@@ -44,13 +44,13 @@ public record RootlessHost(DataDirectoryLayout layout) {
     /**
      * Checks that the files of Pods still have their owners. Call it in the namespaces.
      *
-     * @throws IllegalArgumentException if the user's subordinate IDs have changed
+     * @throws IllegalArgumentException if the user has lost subordinate IDs, or they have moved
      */
     public void requireSameIds() throws IOException {
         var recorded = isUsed() ? Files.readString(ids()) : "";
-        if (!recorded.isEmpty() && !recorded.equals(currentIds())) {
+        if (!recorded.isEmpty() && !UserNamespace.keepsIds(recorded, UserNamespace.describeIds())) {
             throw new IllegalArgumentException(
-                    "the files of this cluster belong to the %s, but you now have the %s: restore /etc/subuid, /etc/subgid and the package uidmap"
+                    "the files of this cluster belong to the %s, but you now have the %s: restore /etc/subuid, /etc/subgid and the package uidmap. To get more IDs, lengthen the last range or add one after it"
                             .formatted(recorded, UserNamespace.describeIds()));
         }
     }

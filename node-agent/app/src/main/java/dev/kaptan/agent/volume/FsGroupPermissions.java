@@ -3,6 +3,7 @@ package dev.kaptan.agent.volume;
 import dev.kaptan.agent.tree.FileStat;
 import dev.kaptan.agent.tree.TreeWalk;
 import dev.kaptan.linux.NativeFileDescriptor;
+import dev.kaptan.linux.UserNamespace;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -57,6 +58,7 @@ record FsGroupPermissions(int gid) {
      * Grants the group write access to a tree, without following symlinks. Slow for large trees.
      */
     void grantWriteRecursively(Path root) throws IOException {
+        UserNamespace.requireId("gid", gid);
         try (var walk = new TreeWalk()) {
             grantAndEnter(root, walk);
             while (walk.depth() > 0) {

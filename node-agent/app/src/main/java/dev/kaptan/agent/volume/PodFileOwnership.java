@@ -1,5 +1,7 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.linux.UserNamespace;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ final class PodFileOwnership {
             Files.setAttribute(path, attribute, id, LinkOption.NOFOLLOW_LINKS);
         } catch (FileSystemException denied) {
             if (Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0)) {
+                UserNamespace.requireId(attribute.substring("unix:".length()), id);
                 throw denied;
             }
             if (!Files.isSymbolicLink(path)) {

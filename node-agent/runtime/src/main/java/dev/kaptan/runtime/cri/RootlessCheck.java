@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.SandboxSpec;
@@ -7,6 +8,7 @@ import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.runtime.cgroup.HostCapabilities.Users;
 
+import java.io.IOException;
 import java.util.Objects;
 
 /** Rejects what an engine without root cannot give a Pod (ADR 119). */
@@ -33,6 +35,15 @@ final class RootlessCheck {
                     Kind.CREATE,
                     "the container must run as user %s, but this node has only root: kaptan doctor says how to get more users"
                             .formatted(user));
+        }
+        try {
+            UserNamespace.requireId("uid", Objects.requireNonNullElse(security.runAsUser(), 0L));
+            UserNamespace.requireId("gid", Objects.requireNonNullElse(security.runAsGroup(), 0L));
+            for (long group : security.supplementalGroups()) {
+                UserNamespace.requireId("gid", group);
+            }
+        } catch (IOException e) {
+            throw ContainerRuntimeException.of(Kind.CREATE, String.valueOf(e.getMessage()), e);
         }
     }
 }
