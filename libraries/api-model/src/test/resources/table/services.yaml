@@ -21,6 +21,12 @@ status: {loadBalancer: {ingress: [{ip: 192.0.2.9}, {hostname: lb.example.com}]}}
 ---
 apiVersion: v1
 kind: Service
+metadata: {name: moved}
+spec: {type: LoadBalancer, clusterIP: 10.96.0.4, ports: [{port: 80, protocol: TCP}]}
+status: {loadBalancer: {ingress: [{ip: 127.96.0.4, ports: [{port: 8080}]}, {ip: 127.0.0.1, ports: [{port: 80}]}, {ip: 192.0.2.9, ports: [{port: 81}]}]}}
+---
+apiVersion: v1
+kind: Service
 metadata: {name: outside}
 spec: {type: ExternalName, externalName: example.com}
 ---

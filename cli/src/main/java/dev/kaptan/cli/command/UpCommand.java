@@ -4,7 +4,6 @@ import dev.kaptan.cli.doctor.DoctorChecks;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
-import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.container.ContainerCluster;
@@ -264,10 +263,7 @@ final class UpCommand implements Callable<Integer> {
         if (cluster.isSimulated()) {
             return "# simulated Pods serve no traffic";
         }
-        if (ready.servicesWork() && Rootless.isEntered()) {
-            return "kubectl expose deployment hello --port 8080 --target-port 80 --type"
-                    + " LoadBalancer  # http://localhost:8080 opens in a browser";
-        }
+
         return ready.servicesWork()
                 ? "kubectl expose deployment hello --port 80 --type LoadBalancer  # kubectl get"
                         + " service: its EXTERNAL-IP opens in a browser"

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClassBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngressBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressPortStatus;
 
 import java.util.HashMap;
 import java.util.List;
@@ -198,6 +199,24 @@ public final class IngressController implements ControlLoop {
                                             .endStatus()
                                             .build())
                             .updateStatus();
+            addresses.forEach(address -> reportPorts(ingress, address.getPorts()));
+        }
+    }
+
+    /** Reports the ports that a host has not published. */
+    private void reportPorts(Ingress ingress, List<IngressPortStatus> ports) {
+        for (var port : ports) {
+            if (port.getError() != null) {
+                context.events()
+                        .warning(
+                                ingress,
+                                "PortNotPublished",
+                                "Port %d is not published on the host: kubectl events -n %s --for service/%s says why"
+                                        .formatted(
+                                                port.getPort(),
+                                                SERVICE.namespace(),
+                                                SERVICE.name()));
+            }
         }
     }
 
@@ -207,9 +226,17 @@ public final class IngressController implements ControlLoop {
         return status == null || status.getLoadBalancer() == null
                 ? List.of()
                 : status.getLoadBalancer().getIngress().stream()
-                        .map(LoadBalancerIngress::getIp)
-                        .map(ip -> new IngressLoadBalancerIngressBuilder().withIp(ip).build())
+                        .map(IngressController::address)
                         .toList();
+    }
+
+    private static IngressLoadBalancerIngress address(LoadBalancerIngress ofService) {
+        var address = new IngressLoadBalancerIngressBuilder().withIp(ofService.getIp());
+        ofService
+                .getPorts()
+                .forEach(port ->
+                        address.addNewPort(port.getError(), port.getPort(), port.getProtocol()));
+        return address.build();
     }
 
     private static List<IngressLoadBalancerIngress> statusAddresses(Ingress ingress) {

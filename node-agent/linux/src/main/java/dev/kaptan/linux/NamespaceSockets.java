@@ -44,7 +44,8 @@ public final class NamespaceSockets implements AutoCloseable {
         return call(opener::open);
     }
 
-    private <T> T call(Callable<T> task) throws IOException {
+    /** Runs a task in the namespace, and returns its result. */
+    public <T> T call(Callable<T> task) throws IOException {
         var result = new CompletableFuture<T>();
         thread.execute(() -> {
             try {

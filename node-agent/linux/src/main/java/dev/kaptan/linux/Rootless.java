@@ -3,6 +3,7 @@ package dev.kaptan.linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -21,12 +22,21 @@ public final class Rootless {
     /** The cluster's interface to other hosts. */
     public static final String UPLINK = "kaptan-uplink";
 
+    /** The MTU of the uplink, and so of all Pods: pasta neither sends nor accepts fragments. */
+    public static final int MTU = 65_520;
+
+    /** The address on the cluster's network at which Pods reach the host's servers. */
+    public static final String HOST_ADDRESS = "169.254.78.5";
+
+    /** How much higher a port is published if only root may listen on it. */
+    public static final int PORT_OFFSET = 8000;
+
     /** What the supervisor, which is on the host's network, records for the other processes. */
     public enum HostFact {
         /** The lowest port of the host that the user may listen on. */
         LOWEST_PORT,
-        /** The address at which Pods reach the host. */
-        ADDRESS,
+        /** The ID of the host's root mount, which identifies its mount namespace. */
+        ROOT_MOUNT,
         /** Why the cluster cannot reach other hosts. */
         UPLINK_FAILURE;
 
@@ -41,11 +51,13 @@ public final class Rootless {
 
         public void record(String value) throws IOException {
             if (!value.equals(read())) {
-                Files.writeString(file(), value);
+                // A reader must not find it empty.
+                var next = Files.writeString(Path.of(file() + ".new"), value);
+                Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
             }
         }
 
-        private Path file() {
+        public Path file() {
             return DIRECTORY.resolve(name().toLowerCase(Locale.ROOT));
         }
     }
@@ -60,6 +72,11 @@ public final class Rootless {
     public static int lowestPort() {
         var recorded = HostFact.LOWEST_PORT.read();
         return recorded.isEmpty() ? 0 : Integer.parseInt(recorded);
+    }
+
+    /** Returns the port of the host on which a load balancer's port is published. */
+    public static int publishedPort(int port) {
+        return port < lowestPort() ? port + PORT_OFFSET : port;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.kaptan.linux;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -61,16 +62,39 @@ public record SocketTable(Path directory) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 var words = line.strip().split(" ", 5);
                 if (words[3].equals(state)) {
-                    var local = words[1].split(":", 2);
-                    found.add(
-                            new Listener(
-                                    protocol, address(local[0]), Integer.parseInt(local[1], 16)));
+                    var local = socketAddress(words[1]);
+                    found.add(new Listener(protocol, local.getAddress(), local.getPort()));
                 } else if (first) {
                     break;
                 }
             }
         }
         return found;
+    }
+
+    /**
+     * Returns the local addresses of the open TCP and UDP sockets of a user.
+     *
+     * @param uid in this process's user namespace
+     */
+    public Set<InetSocketAddress> socketsOf(int uid) throws IOException {
+        var found = new HashSet<InetSocketAddress>();
+        for (var table : List.of("tcp", "tcp6", "udp", "udp6")) {
+            var path = directory.resolve(table);
+            for (var line : Files.exists(path) ? Files.readAllLines(path) : List.<String>of()) {
+                var words = line.strip().split(" +", 11);
+                // A socket that its process has closed has no inode, and is listed as root's.
+                if (words[7].equals(Integer.toString(uid)) && !words[9].equals("0")) {
+                    found.add(socketAddress(words[1]));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static InetSocketAddress socketAddress(String hexadecimal) {
+        var parts = hexadecimal.split(":", 2);
+        return new InetSocketAddress(address(parts[0]), Integer.parseInt(parts[1], 16));
     }
 
     /** Parses an address of these files, such as {@code 0100007F}. A mapped one becomes IPv4. */

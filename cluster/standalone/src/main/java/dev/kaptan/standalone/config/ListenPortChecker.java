@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.linux.Rootless;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -88,13 +89,23 @@ public final class ListenPortChecker {
                 "no free ports were found between " + FIRST_SPARE + " and " + LAST_SPARE, null);
     }
 
-    /** Returns a message for each port that is in use, or for the first invalid one. */
+    /** Returns the ports that a cluster without root needs only on its own network. */
+    public static List<Integer> internalPorts(ClusterOptions options) {
+        return new ListenPortChecker(options)
+                .listeners.stream()
+                        .map(Listener::port)
+                        .filter(port -> port != options.port())
+                        .toList();
+    }
+
+    /** Returns a message for each port of the host that is in use, or for the first invalid one. */
     public static List<String> problems(ClusterOptions options) {
         var ports = new ListenPortChecker(options);
+        var unused = Rootless.isEntered() ? internalPorts(options) : List.<Integer>of();
         return ports.outOfRange()
                 .or(ports::duplicate)
                 .map(List::of)
-                .orElseGet(() -> ports.inUse().toList());
+                .orElseGet(() -> ports.inUse(unused).toList());
     }
 
     static boolean areFree(ClusterOptions options) {
@@ -102,7 +113,7 @@ public final class ListenPortChecker {
     }
 
     private Optional<String> findProblem() {
-        return outOfRange().or(this::duplicate).or(() -> inUse().findFirst());
+        return outOfRange().or(this::duplicate).or(() -> inUse(List.of()).findFirst());
     }
 
     private Optional<String> outOfRange() {
@@ -132,9 +143,9 @@ public final class ListenPortChecker {
         return Optional.empty();
     }
 
-    private Stream<String> inUse() {
+    private Stream<String> inUse(List<Integer> except) {
         return listeners.stream()
-                .filter(each -> isInUse(each.port()))
+                .filter(each -> !except.contains(each.port()) && isInUse(each.port()))
                 .map(each ->
                         "port %d is in use (%s): stop the process that listens on it, or choose another port with %s"
                                 .formatted(each.port(), each.owner(), each.option()));

@@ -92,8 +92,7 @@ public final class ClusterProcess {
     public void run(ReadyCallback readyCallback) throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
                 var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
-            ListenPortChecker.requireFree(options);
-            publishApi();
+            claimPorts();
             NodeNetworkConfigurer.prepare(options);
             var pki = prepare(directory);
             var layout = new DataDirectoryLayout(directory.path());
@@ -133,13 +132,17 @@ public final class ClusterProcess {
         return Objects.requireNonNull(adminClients, "the cluster has not started").get();
     }
 
-    private void publishApi() throws IOException {
+    private void claimPorts() throws IOException {
+        // The training run of the AOT cache has another engine, and no supervisor.
+        if (!Rootless.isEntered() || !(options.engine() instanceof NodeEngine.Embedded)) {
+            ListenPortChecker.requireFree(options);
+            return;
+        }
+        var supervisor = new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()));
+        supervisor.reserve(ListenPortChecker.internalPorts(options));
+        ListenPortChecker.requireFree(options);
         try {
-            // The training run of the AOT cache has another engine, and no supervisor.
-            if (Rootless.isEntered() && options.engine() instanceof NodeEngine.Embedded) {
-                new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()))
-                        .publishApi(options.port());
-            }
+            supervisor.publishApi(options.port());
         } catch (IllegalArgumentException refused) {
             throw new StartupException(
                     "the API cannot have port %d, because %s: choose another with --port"

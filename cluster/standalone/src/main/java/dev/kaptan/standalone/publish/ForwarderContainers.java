@@ -36,8 +36,6 @@ record ForwarderContainers(
         String network,
         String address) {
 
-    static final String HOST_ADDRESS = "127.0.0.1";
-
     /** The Dockerfile sets this label to {@code node}. */
     private static final String ROLE = "dev.kaptan.role";
 
@@ -129,7 +127,7 @@ record ForwarderContainers(
                         .withPortBindings(
                                 new PortBinding(
                                         Ports.Binding.bindIpAndPort(
-                                                HOST_ADDRESS, forward.hostPort()),
+                                                forward.hostAddress(), forward.hostPort()),
                                         port));
         var id =
                 engine.call(docker ->

@@ -5,11 +5,23 @@ package dev.kaptan.standalone.publish;
  *
  * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}
  */
-record PortForward(String protocol, int hostPort, String clusterIp, int servicePort) {
+record PortForward(
+        String protocol, String hostAddress, int hostPort, String clusterIp, int servicePort) {
 
-    /** Returns what two forwards cannot share, such as {@code 80/TCP}. */
+    static final String LOCALHOST = "127.0.0.1";
+
+    boolean isOnLocalhost() {
+        return hostAddress.equals(LOCALHOST);
+    }
+
+    /** Returns the same forward at another address of the host. */
+    PortForward at(String address) {
+        return new PortForward(protocol, address, hostPort, clusterIp, servicePort);
+    }
+
+    /** Returns what two forwards cannot share, such as {@code 80/TCP} on localhost. */
     String listener() {
-        return hostPort + "/" + protocol;
+        return (isOnLocalhost() ? "" : hostAddress + ":") + hostPort + "/" + protocol;
     }
 
     /** Returns a text that identifies the forward, which is stored as a label. */

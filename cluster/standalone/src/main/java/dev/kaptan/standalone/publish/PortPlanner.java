@@ -1,9 +1,12 @@
 package dev.kaptan.standalone.publish;
 
+import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.meta.ObjectClaims;
+import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -20,19 +23,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Decides which Service gets which port of the host. Pure.
  *
  * @param loadBalancers whether to publish LoadBalancer Services on their own ports. Otherwise
  *     another controller manages them, and only their node ports are published
- * @param lowestPort a LoadBalancer's ports below this one are published 8000 higher
- * @param allNodePorts whether to also publish the node ports of those LoadBalancers
+ * @param hostPorts maps a LoadBalancer's port to that of the host
+ * @param ownAddresses whether the host has all of 127.0.0.0/8. Each LoadBalancer then also gets an
+ *     address of its own, and its node ports. Ingresses and Gateways come first on localhost, as
+ *     they do for root
  */
-record PortPlanner(boolean loadBalancers, int lowestPort, boolean allNodePorts) {
-    private static final int UNPRIVILEGED_OFFSET = 8000;
+record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ownAddresses) {
 
-    /** Each forward may be a container, so their number is limited. */
+    /** Each forward may be a container, so their number is limited. Own addresses count apart. */
     static final int MAX_PER_SERVICE = 20;
 
     static final int MAX_TOTAL = 200;
@@ -57,14 +62,17 @@ record PortPlanner(boolean loadBalancers, int lowestPort, boolean allNodePorts) 
                                 forwardsOf(service).stream()
                                         .map(forward -> new Claim(service, forward, null)))
                         .sorted(
-                                Comparator.comparing((Claim claim) ->
-                                                !running.contains(claim.forward().key()))
+                                Comparator.comparing((Claim claim) -> !comesFirst(claim.service()))
+                                        .thenComparing(
+                                                claim -> !running.contains(claim.forward().key()))
                                         .thenComparing(PortPlanner::since)
                                         .thenComparing(claim -> nameOf(claim.service())))
                         .toList();
-        var owners = new HashMap<String, String>();
+        var onLocalhost = new HashMap<String, String>();
+        var onOwnAddresses = new HashMap<String, String>();
         var claims = new ArrayList<Claim>();
         for (var claim : ordered) {
+            var owners = claim.forward().isOnLocalhost() ? onLocalhost : onOwnAddresses;
             var refusal = refusal(claim, owners);
             if (refusal == null) {
                 owners.put(claim.forward().listener(), nameOf(claim.service()));
@@ -72,6 +80,12 @@ record PortPlanner(boolean loadBalancers, int lowestPort, boolean allNodePorts) 
             claims.add(new Claim(claim.service(), claim.forward(), refusal));
         }
         return claims;
+    }
+
+    private boolean comesFirst(Service service) {
+        return ownAddresses
+                && (ObjectKey.of(service).equals(IngressController.SERVICE)
+                        || GatewayServiceMetadata.ownerOf(service) != null);
     }
 
     private static String since(Claim claim) {
@@ -114,27 +128,35 @@ record PortPlanner(boolean loadBalancers, int lowestPort, boolean allNodePorts) 
         return service.getStatus().getLoadBalancer().getIngress().stream()
                 .map(each -> Objects.requireNonNullElse(each.getIp(), ""))
                 .anyMatch(ip ->
-                        !ip.equals(ForwarderContainers.HOST_ADDRESS)
+                        !ip.startsWith("127.")
                                 && !(IpAddress.isIpv4(ip)
                                         && ownRange.contains(IpAddress.parseIpv4(ip))));
     }
 
     List<PortForward> forwardsOf(Service service) {
         var forwards = new ArrayList<>(balancerPortsOf(service));
-        if (allNodePorts || !isLoadBalancerOf(service)) {
+        balancerPortsOf(service).forEach(each -> forwards.add(each.at(PortForward.LOCALHOST)));
+        if (ownAddresses || !isLoadBalancerOf(service)) {
             forwards.addAll(forwards(service, ServicePort::getNodePort));
         }
         return forwards.stream().distinct().toList();
     }
 
+    /** Returns the forwards at the address that a LoadBalancer has in its status. */
     List<PortForward> balancerPortsOf(Service service) {
-        return isLoadBalancerOf(service)
-                ? forwards(
-                        service,
-                        port ->
-                                port.getPort()
-                                        + (port.getPort() < lowestPort ? UNPRIVILEGED_OFFSET : 0))
-                : List.of();
+        if (!isLoadBalancerOf(service)) {
+            return List.of();
+        }
+        return forwards(service, port -> hostPorts.applyAsInt(port.getPort())).stream()
+                .map(each -> ownAddresses ? each.at(ownAddress(each.clusterIp())) : each)
+                .toList();
+    }
+
+    /** Derives the address from the cluster IP, so that it is unique and never changes. */
+    private static String ownAddress(String clusterIp) {
+        return IpAddress.isIpv4(clusterIp)
+                ? "127" + clusterIp.substring(clusterIp.indexOf('.'))
+                : PortForward.LOCALHOST;
     }
 
     private static List<PortForward> forwards(
@@ -149,7 +171,12 @@ record PortPlanner(boolean loadBalancers, int lowestPort, boolean allNodePorts) 
             var hostPort = hostPortOf.apply(port);
             if (hostPort != null) {
                 forwards.add(
-                        new PortForward(port.getProtocol(), hostPort, clusterIp, port.getPort()));
+                        new PortForward(
+                                port.getProtocol(),
+                                PortForward.LOCALHOST,
+                                hostPort,
+                                clusterIp,
+                                port.getPort()));
             }
         }
         return forwards;

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,7 +85,7 @@ public final class PortPublisher implements AutoCloseable {
         return new PortPublisher(
                 client,
                 new SupervisorForwarders(supervisor),
-                new PortPlanner(loadBalancers, Rootless.lowestPort(), true),
+                new PortPlanner(loadBalancers, Rootless::publishedPort, true),
                 range);
     }
 
@@ -101,7 +102,7 @@ public final class PortPublisher implements AutoCloseable {
         return new PortPublisher(
                 client,
                 new EngineForwarders(dockerHost),
-                new PortPlanner(loadBalancers, 0, false),
+                new PortPlanner(loadBalancers, port -> port, false),
                 ownRange);
     }
 
@@ -170,6 +171,7 @@ public final class PortPublisher implements AutoCloseable {
                 forwarders.remove(each.getValue());
             }
         }
+        var problems = new LinkedHashMap<PortPlanner.Claim, String>();
         for (var claim : claims) {
             var problem = claim.refusal();
             if (problem == null && !running.containsKey(claim.forward().key())) {
@@ -178,9 +180,30 @@ public final class PortPublisher implements AutoCloseable {
             if (problem == null) {
                 published.add(claim.forward());
             } else {
-                warn(claim.service(), claim.forward(), problem);
+                problems.put(claim, problem);
             }
         }
+        problems.forEach((claim, problem) -> report(claim, problem, published));
+    }
+
+    /** A port that is missing only on localhost is no reason for a warning. */
+    private void report(PortPlanner.Claim claim, String problem, Set<PortForward> published) {
+        var forward = claim.forward();
+        planner.balancerPortsOf(claim.service()).stream()
+                .filter(own ->
+                        published.contains(own) && forward.equals(own.at(PortForward.LOCALHOST)))
+                .findFirst()
+                .ifPresentOrElse(
+                        own ->
+                                events.normal(
+                                        claim.service(),
+                                        "PortPublished",
+                                        "Port %d is published only at %s, not on localhost: %s"
+                                                .formatted(
+                                                        own.servicePort(),
+                                                        own.listener(),
+                                                        problem)),
+                        () -> warn(claim.service(), forward, problem));
     }
 
     /** Returns why the forwarder did not start, or null. */
@@ -194,11 +217,11 @@ public final class PortPublisher implements AutoCloseable {
             events.normal(
                     claim.service(),
                     "PortPublished",
-                    "Port %d is published on localhost as %d, because only root may listen on ports below %d"
+                    "Port %d is published as %d, because only root may listen on ports below %d"
                             .formatted(
                                     forward.servicePort(),
                                     forward.hostPort(),
-                                    planner.lowestPort()));
+                                    Rootless.lowestPort()));
         }
         return problem;
     }
@@ -207,7 +230,7 @@ public final class PortPublisher implements AutoCloseable {
         events.warning(
                 service,
                 "PortNotPublished",
-                "Port %s is not published on localhost: %s".formatted(forward.listener(), problem));
+                "Port %s is not published on the host: %s".formatted(forward.listener(), problem));
     }
 
     /** Returns whether the status is now correct. */
@@ -262,7 +285,7 @@ public final class PortPublisher implements AutoCloseable {
                         .toList();
         return List.of(
                 new LoadBalancerIngressBuilder()
-                        .withIp(ForwarderContainers.HOST_ADDRESS)
+                        .withIp(forwards.getFirst().hostAddress())
                         .withIpMode("Proxy")
                         .withPorts(ports)
                         .build());

@@ -21,6 +21,7 @@ record SupervisorForwarders(SupervisorClient supervisor) implements PortForwarde
             supervisor.publish(
                     forward.key(),
                     forward.protocol(),
+                    forward.hostAddress(),
                     forward.hostPort(),
                     forward.clusterIp(),
                     forward.servicePort());

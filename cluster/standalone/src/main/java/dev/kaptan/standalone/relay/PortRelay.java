@@ -1,23 +1,28 @@
 package dev.kaptan.standalone.relay;
 
 import dev.kaptan.linux.NamespaceSockets;
+import dev.kaptan.linux.NodeNamespace.SocketOpener;
+import dev.kaptan.linux.SocketTable;
+import dev.kaptan.service.http.ConnectionBudget;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
+import java.net.Socket;
 import java.net.StandardProtocolFamily;
-import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.concurrent.Semaphore;
 
 /**
- * Forwards ports of one network namespace to addresses in another. Its ports share one limit on
- * connections and flows. It runs in the supervisor, so it uses only the JDK.
+ * Forwards ports of one network namespace to addresses in another. Its ports share one budget of
+ * connections and flows (ADR 114). It runs in the supervisor, so it uses no library.
  */
 public final class PortRelay {
     private static final int BACKLOG = 1024;
@@ -25,34 +30,64 @@ public final class PortRelay {
 
     private final NamespaceSockets listeners;
     private final NamespaceSockets targets;
-    private final Semaphore budget;
+    private final ConnectionBudget budget;
 
-    public PortRelay(NamespaceSockets listeners, NamespaceSockets targets, int maxConnections) {
+    public PortRelay(
+            NamespaceSockets listeners, NamespaceSockets targets, ConnectionBudget budget) {
         this.listeners = listeners;
         this.targets = targets;
-        this.budget = new Semaphore(maxConnections);
+        this.budget = budget;
+    }
+
+    /**
+     * Returns keys under which all other users of a host count as one client, whatever addresses
+     * and ports they use. The connections of the given user count for each port.
+     */
+    public static ConnectionBudget.ClientKeys byUser(SocketTable host, int uid) {
+        try {
+            var own = host.socketsOf(uid);
+            return (local, remote) -> own.contains(remote) ? local : "other users";
+        } catch (IOException unreadable) {
+            return (local, _) -> local;
+        }
     }
 
     /**
      * Starts forwarding a port. Closing the result frees it, and leaves TCP connections open.
      *
      * @param protocol {@code tcp} or {@code udp}, in any case
+     * @param source the address to connect from; null for the kernel's choice
      * @throws java.net.BindException if the port is in use or privileged
      */
-    public Closeable forward(String protocol, InetSocketAddress port, InetSocketAddress target)
+    public Closeable forward(
+            String protocol,
+            InetSocketAddress port,
+            InetSocketAddress target,
+            @Nullable InetAddress source)
             throws IOException {
         if (protocol.equalsIgnoreCase("udp")) {
             var socket = listeners.open(() -> DatagramChannel.open(family(port)));
             var flows =
                     new UdpFlows(
                             socket,
-                            () -> targets.open(() -> DatagramChannel.open(family(target))),
+                            port,
+                            () -> open(() -> DatagramChannel.open(family(target)), source),
                             target,
                             budget);
             return serve(socket, () -> socket.bind(port), flows::run);
         }
         var socket = listeners.open(() -> ServerSocketChannel.open(family(port)));
-        return serve(socket, () -> socket.bind(port, BACKLOG), () -> accept(socket, target));
+        return serve(
+                socket, () -> socket.bind(port, BACKLOG), () -> accept(socket, target, source));
+    }
+
+    private <T extends NetworkChannel> T open(SocketOpener<T> opener, @Nullable InetAddress source)
+            throws IOException {
+        var socket = targets.open(opener);
+        if (source != null) {
+            bind(socket, () -> socket.bind(new InetSocketAddress(source, 0)));
+        }
+        return socket;
     }
 
     private static ProtocolFamily family(InetSocketAddress address) {
@@ -65,14 +100,18 @@ public final class PortRelay {
         void bind() throws IOException;
     }
 
-    private static Closeable serve(NetworkChannel socket, Binding binding, Runnable loop)
-            throws IOException {
+    private static void bind(NetworkChannel socket, Binding binding) throws IOException {
         try {
             binding.bind();
         } catch (IOException e) {
             socket.close();
             throw e;
         }
+    }
+
+    private static Closeable serve(NetworkChannel socket, Binding binding, Runnable loop)
+            throws IOException {
+        bind(socket, binding);
         var thread = Thread.ofVirtual().name("relay").start(loop);
         return () -> {
             socket.close();
@@ -80,16 +119,27 @@ public final class PortRelay {
         };
     }
 
-    private void accept(ServerSocketChannel socket, InetSocketAddress target) {
+    private void accept(
+            ServerSocketChannel socket, InetSocketAddress target, @Nullable InetAddress source) {
         while (socket.isOpen()) {
+            Socket client = null;
             try {
-                var client = socket.accept();
-                if (budget.tryAcquire()) {
-                    Thread.ofVirtual().name("relay-connect").start(() -> connect(client, target));
-                } else {
-                    RelayedConnection.reset(client.socket());
-                }
+                client = socket.accept().socket();
+                var upstream = open(() -> SocketChannel.open(family(target)), source).socket();
+                var connection = new RelayedConnection(client, upstream);
+                var account =
+                        budget.open(
+                                client.getLocalSocketAddress(),
+                                client.getRemoteSocketAddress(),
+                                ConnectionBudget.CONNECTION_BYTES,
+                                connection::reset);
+                Thread.ofVirtual()
+                        .name("relay-connect")
+                        .start(() -> connect(connection, target, account));
             } catch (IOException closedOrOutOfDescriptors) {
+                if (client != null) {
+                    RelayedConnection.reset(client);
+                }
                 if (socket.isOpen()) {
                     RelayedConnection.backOff();
                 }
@@ -97,21 +147,19 @@ public final class PortRelay {
         }
     }
 
-    private void connect(SocketChannel client, InetSocketAddress target) {
-        SocketChannel server = null;
+    private static void connect(
+            RelayedConnection connection,
+            InetSocketAddress target,
+            ConnectionBudget.Account account) {
         try {
-            server = targets.open(() -> SocketChannel.open(family(target)));
-            client.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            server.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            server.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-            server.socket().connect(target, CONNECT_MS);
-            new RelayedConnection(client.socket(), server.socket()).run(budget::release);
+            connection.client().setTcpNoDelay(true);
+            connection.upstream().setTcpNoDelay(true);
+            connection.upstream().setKeepAlive(true);
+            connection.upstream().connect(target, CONNECT_MS);
+            connection.run(account::close);
         } catch (IOException refused) {
-            RelayedConnection.reset(client.socket());
-            if (server != null) {
-                RelayedConnection.close(server);
-            }
-            budget.release();
+            connection.reset();
+            account.close();
         }
     }
 }

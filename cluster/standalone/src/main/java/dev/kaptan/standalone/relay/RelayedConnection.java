@@ -41,9 +41,13 @@ record RelayedConnection(Socket client, Socket upstream) {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
         } catch (IOException failed) {
-            reset(client);
-            reset(upstream);
+            reset();
         }
+    }
+
+    void reset() {
+        reset(client);
+        reset(upstream);
     }
 
     /** Closes a socket so that its peer does not take what it has received for a whole response. */

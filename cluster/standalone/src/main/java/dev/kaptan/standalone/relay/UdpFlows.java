@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.relay;
 
 import dev.kaptan.linux.NodeNamespace.SocketOpener;
+import dev.kaptan.service.http.ConnectionBudget;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -11,7 +12,6 @@ import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
-import java.util.concurrent.Semaphore;
 
 /** Relays the datagrams of one port. Each client has a socket of its own, for its responses. */
 final class UdpFlows {
@@ -24,17 +24,20 @@ final class UdpFlows {
     private static final Duration IDLE = Duration.ofSeconds(120);
 
     private final DatagramChannel port;
+    private final SocketAddress address;
     private final SocketOpener<DatagramChannel> sockets;
     private final SocketAddress target;
-    private final Semaphore budget;
+    private final ConnectionBudget budget;
     private final SequencedMap<SocketAddress, Flow> flows = new LinkedHashMap<>(16, 0.75f, true);
 
     UdpFlows(
             DatagramChannel port,
+            SocketAddress address,
             SocketOpener<DatagramChannel> sockets,
             SocketAddress target,
-            Semaphore budget) {
+            ConnectionBudget budget) {
         this.port = port;
+        this.address = address;
         this.sockets = sockets;
         this.target = target;
         this.budget = budget;
@@ -62,9 +65,7 @@ final class UdpFlows {
         var socket = sockets.open();
         try {
             socket.connect(target).socket().setSoTimeout((int) IDLE.toMillis());
-            if (!budget.tryAcquire()) {
-                throw new IOException("too many flows");
-            }
+
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -78,11 +79,18 @@ final class UdpFlows {
     private final class Flow {
         private final SocketAddress client;
         private final DatagramChannel socket;
+        private final ConnectionBudget.Account account;
         private volatile long lastSent;
 
         Flow(SocketAddress client, DatagramChannel socket) {
             this.client = client;
             this.socket = socket;
+            this.account =
+                    budget.open(
+                            address,
+                            client,
+                            ConnectionBudget.CONNECTION_BYTES,
+                            () -> RelayedConnection.close(socket));
         }
 
         void send(ByteBuffer datagram) throws IOException {
@@ -92,15 +100,14 @@ final class UdpFlows {
 
         void respond() {
             var response = new DatagramPacket(new byte[MAX_DATAGRAM_BYTES], MAX_DATAGRAM_BYTES);
-            try (socket) {
+            try (socket;
+                    account) {
                 boolean active = true;
                 while (active) {
                     active = relay(response);
                 }
             } catch (IOException closedOrRefused) {
                 // The client's next datagram opens another flow.
-            } finally {
-                budget.release();
             }
         }
 

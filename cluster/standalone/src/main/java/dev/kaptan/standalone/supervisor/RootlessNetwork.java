@@ -1,9 +1,13 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.linux.NamespaceSockets;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.SocketTable;
 import dev.kaptan.linux.SocketTable.Listener;
+import dev.kaptan.runtime.host.RootlessFiles;
+import dev.kaptan.service.http.ConnectionBudget;
 import dev.kaptan.standalone.control.ControlServer;
 import dev.kaptan.standalone.platform.rootless.Uplink;
 import dev.kaptan.standalone.relay.HostPortImporter;
@@ -12,14 +16,22 @@ import dev.kaptan.standalone.relay.PortRelay;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Connects the network of a cluster without root to its host: it keeps the uplink running,
@@ -27,7 +39,13 @@ import java.util.function.Consumer;
  * that because it is the cluster's only process on the host's network.
  */
 final class RootlessNetwork implements AutoCloseable {
-    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+    private static final Path LOWEST_PORT =
+            Path.of("/proc/sys/net/ipv4/ip_unprivileged_port_start");
+
+    /** A bridge without ports, which only carries {@link Rootless#HOST_ADDRESS}. */
+    private static final String HOST_DEVICE = "kaptan-host";
+
+    private static final String HOST_RANGE = "169.254.78.4/30";
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(2);
     private static final int SYNCS_PER_UPLINK_RETRY = 5;
 
@@ -38,30 +56,53 @@ final class RootlessNetwork implements AutoCloseable {
 
     private final Uplink uplink;
     private final Consumer<String> log;
-    private final SocketTable hostSockets = SocketTable.ofThisThread();
+
+    /** The main thread is on the host's network, whereas a virtual thread may be on either. */
+    private final SocketTable hostSockets = new SocketTable(Path.of("/proc/self/net"));
+
+    private final NamespaceSockets host;
     private final PortRelay api;
     private final PortRelay services;
     private final HostPortImporter importer;
     private final Map<String, PublishedPort> published = new HashMap<>();
+
+    /** The TCP ports of the cluster's own servers, which no import may take while it restarts. */
+    private Set<Integer> reserved = Set.of();
+
     private final Thread syncing =
             Thread.ofPlatform().daemon().name("rootless-network").unstarted(this::syncPeriodically);
 
     private RootlessNetwork(Uplink uplink, Consumer<String> log) throws IOException {
         this.uplink = uplink;
         this.log = log;
-        var host = NamespaceSockets.ofThisThread();
+        host = NamespaceSockets.ofThisThread();
         var cluster = NamespaceSockets.of(Rootless.NETWORK);
-        api = new PortRelay(host, cluster, MAX_CONNECTIONS);
-        services = new PortRelay(host, cluster, MAX_CONNECTIONS);
-        importer = new HostPortImporter(new PortRelay(cluster, host, MAX_CONNECTIONS));
+        var _ =
+                cluster.call(() ->
+                        BridgeDevice.create(HOST_DEVICE, List.of(IpPrefix.parseIpv4(HOST_RANGE))));
+        api = new PortRelay(host, cluster, budgetByUser());
+        services = new PortRelay(host, cluster, budgetByUser());
+        importer =
+                new HostPortImporter(
+                        new PortRelay(cluster, host, new ConnectionBudget(RootlessNetwork::limit)));
+    }
+
+    /** The cluster's user is root in this namespace. */
+    private ConnectionBudget budgetByUser() {
+        return new ConnectionBudget(RootlessNetwork::limit, () -> PortRelay.byUser(hostSockets, 0));
+    }
+
+    /** A connection takes two file descriptors, and there are three budgets. */
+    private static long limit() {
+        return Math.min(MAX_CONNECTIONS, ConnectionBudget.fileLimit() / 10)
+                * ConnectionBudget.CONNECTION_BYTES;
     }
 
     /** Returns once the host's ports are imported, so that the cluster sees which are taken. */
     static RootlessNetwork start(Uplink uplink, Consumer<String> log)
             throws IOException, InterruptedException {
         var network = new RootlessNetwork(uplink, log);
-        Uplink.recordHost();
-        network.importPorts();
+        network.followHost();
         if (!uplink.isUp()) {
             uplink.start();
         }
@@ -75,7 +116,7 @@ final class RootlessNetwork implements AutoCloseable {
             for (int sync = 1; ; sync++) {
                 Thread.sleep(SYNC_PERIOD);
                 try {
-                    importPorts();
+                    followHost();
                     if (!uplink.isUp() && (wasUp || sync % SYNCS_PER_UPLINK_RETRY == 0)) {
                         uplink.start();
                     }
@@ -89,10 +130,38 @@ final class RootlessNetwork implements AutoCloseable {
         }
     }
 
+    private void followHost() throws IOException {
+        Rootless.HostFact.LOWEST_PORT.record(
+                Files.exists(LOWEST_PORT) ? Files.readAllLines(LOWEST_PORT).getFirst() : "1024");
+        importPorts();
+        RootlessFiles.syncRunDirectory();
+    }
+
     private synchronized void importPorts() throws IOException {
         var servers = hostSockets.listeners();
         published.values().forEach(own -> servers.remove(own.listener()));
-        importer.sync(servers);
+        servers.removeIf(each -> each.protocol().equals("tcp") && reserved.contains(each.port()));
+        importer.sync(servers, host.call(RootlessNetwork::hostAddress).orElse(null));
+    }
+
+    private static Optional<InetAddress> hostAddress() throws SocketException {
+        for (var device : NetworkInterface.networkInterfaces().toList()) {
+            var address =
+                    device.inetAddresses()
+                            .filter(each ->
+                                    each instanceof Inet4Address && !each.isLoopbackAddress())
+                            .findFirst();
+            if (address.isPresent() && device.isUp()) {
+                return address;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private synchronized List<String> reserve(List<String> ports) throws IOException {
+        reserved = ports.stream().map(Integer::valueOf).collect(Collectors.toSet());
+        importPorts();
+        return List.of();
     }
 
     /** Returns a handler that adds the requests of {@link SupervisorClient} for ports. */
@@ -103,19 +172,25 @@ final class RootlessNetwork implements AutoCloseable {
                             publish(
                                     request.get(1),
                                     request.get(2),
-                                    Integer.parseInt(request.get(3)),
-                                    new InetSocketAddress(
-                                            InetAddress.ofLiteral(request.get(4)),
-                                            Integer.parseInt(request.get(5))));
+                                    address(request.subList(3, 5)),
+                                    address(request.subList(5, 7)));
+                    case "reserve" -> reserve(request.subList(1, request.size()));
                     case "unpublish" -> unpublish(request.get(1));
                     case "published" -> keys();
                     default -> others.handle(request, progress);
                 };
     }
 
+    private static InetSocketAddress address(List<String> fields) {
+        return new InetSocketAddress(
+                InetAddress.ofLiteral(fields.getFirst()), Integer.parseInt(fields.getLast()));
+    }
+
     private synchronized List<String> publish(
-            String key, String protocol, int port, InetSocketAddress target) throws IOException {
-        var listener = new Listener(protocol.toLowerCase(Locale.ROOT), LOOPBACK, port);
+            String key, String protocol, InetSocketAddress port, InetSocketAddress target)
+            throws IOException {
+        var listener =
+                new Listener(protocol.toLowerCase(Locale.ROOT), port.getAddress(), port.getPort());
         var current = published.get(key);
         if (current == null || !current.listener().equals(listener)) {
             unpublish(key);
@@ -123,13 +198,10 @@ final class RootlessNetwork implements AutoCloseable {
             try {
                 published.put(
                         key,
-                        new PublishedPort(
-                                listener,
-                                relay.forward(
-                                        protocol, new InetSocketAddress(LOOPBACK, port), target)));
+                        new PublishedPort(listener, relay.forward(protocol, port, target, null)));
             } catch (BindException e) {
                 throw new IOException(
-                        port < Rootless.lowestPort()
+                        port.getPort() < Rootless.lowestPort()
                                 ? "only root may listen on it"
                                 : "another program uses it",
                         e);
@@ -158,7 +230,7 @@ final class RootlessNetwork implements AutoCloseable {
             unpublish(key);
         }
         synchronized (this) {
-            importer.sync(List.of());
+            importer.sync(List.of(), null);
         }
     }
 }

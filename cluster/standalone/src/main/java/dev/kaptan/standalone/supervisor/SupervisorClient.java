@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A client through which commands and the cluster's JVM send requests to the supervisor. */
 public record SupervisorClient(DataDirectoryLayout layout) {
@@ -67,12 +68,14 @@ public record SupervisorClient(DataDirectoryLayout layout) {
      * @param key identifies the forward
      * @throws IllegalArgumentException with the reason, if the host's port cannot be opened
      */
-    public void publish(String key, String protocol, int hostPort, String address, int port)
+    public void publish(
+            String key, String protocol, String hostAddress, int hostPort, String address, int port)
             throws IOException {
         socket().call(
                         "publish",
                         key,
                         protocol,
+                        hostAddress,
                         Integer.toString(hostPort),
                         address,
                         Integer.toString(port));
@@ -80,7 +83,14 @@ public record SupervisorClient(DataDirectoryLayout layout) {
 
     /** Like {@link #publish}, for the API server's port on the cluster's loopback. */
     public void publishApi(int port) throws IOException {
-        publish(API_KEY, "tcp", port, "127.0.0.1", port);
+        publish(API_KEY, "tcp", "127.0.0.1", port, "127.0.0.1", port);
+    }
+
+    /** Keeps these TCP ports of a cluster without root free, whatever the host uses them for. */
+    public void reserve(List<Integer> ports) throws IOException {
+        socket().call(
+                        Stream.concat(Stream.of("reserve"), ports.stream().map(String::valueOf))
+                                .toArray(String[]::new));
     }
 
     public void unpublish(String key) throws IOException {

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.helpers.net.IpPrefix;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -19,7 +20,10 @@ import java.util.stream.IntStream;
 
 class PortPlannerTest {
 
-    private final PortPlanner planner = new PortPlanner(true, 0, false);
+    private final PortPlanner planner = new PortPlanner(true, port -> port, false);
+
+    private final PortPlanner withoutRoot =
+            new PortPlanner(true, port -> port < 1024 ? port + 8000 : port, true);
 
     /** A lower number is an older Service. */
     private static Service service(int number, String type, ServicePort... ports) {
@@ -91,7 +95,10 @@ class PortPlannerTest {
 
         assertThat(granted(planner.plan(List.of(withClass), Set.of())))
                 .containsExactly("30001/TCP 10.96.0.1:80");
-        assertThat(granted(new PortPlanner(false, 0, false).plan(List.of(plain), Set.of())))
+        assertThat(
+                        granted(
+                                new PortPlanner(false, port -> port, false)
+                                        .plan(List.of(plain), Set.of())))
                 .containsExactly("30001/TCP 10.96.0.1:80");
     }
 
@@ -133,7 +140,13 @@ class PortPlannerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"127.0.0.1, false", "10.97.0.1, false", "192.0.2.240, true", ", true"})
+    @CsvSource({
+        "127.0.0.1, false",
+        "127.96.0.1, false",
+        "10.97.0.1, false",
+        "192.0.2.240, true",
+        ", true"
+    })
     void recognizesTheAddressOfAnotherLoadBalancer(String ip, boolean expected) {
         var service =
                 new ServiceBuilder()
@@ -150,22 +163,34 @@ class PortPlannerTest {
     }
 
     @Test
-    void withoutRootPrivilegedPortsMoveAndNodePortsArePublishedToo() {
+    void withoutRootEachLoadBalancerHasAllPortsAtItsOwnAddress() {
         var services =
                 List.of(
-                        service(
-                                1,
-                                "LoadBalancer",
-                                port("TCP", 80, 30001),
-                                port("TCP", 1024, 30002)),
-                        service(2, "LoadBalancer", port("TCP", 8080, 30003)));
+                        service(1, "LoadBalancer", port("TCP", 80, 30001)),
+                        service(2, "LoadBalancer", port("TCP", 8080, 30002)));
 
-        assertThat(granted(new PortPlanner(true, 1024, true).plan(services, Set.of())))
+        assertThat(granted(withoutRoot.plan(services, Set.of())))
                 .containsExactly(
+                        "127.96.0.1:8080/TCP 10.96.0.1:80",
                         "8080/TCP 10.96.0.1:80",
-                        "1024/TCP 10.96.0.1:1024",
                         "30001/TCP 10.96.0.1:80",
-                        "30002/TCP 10.96.0.1:1024",
-                        "30003/TCP 10.96.0.2:8080");
+                        "127.96.0.2:8080/TCP 10.96.0.2:8080",
+                        "30002/TCP 10.96.0.2:8080");
+    }
+
+    @Test
+    void ingressesTakeLocalhostOnlyFromAServiceThatHasAnotherAddress() {
+        var ingresses = service(2, "LoadBalancer", port("TCP", 80, null));
+        ingresses.getMetadata().setNamespace(IngressController.SERVICE.namespace());
+        ingresses.getMetadata().setName(IngressController.SERVICE.name());
+        var services = List.of(service(1, "LoadBalancer", port("TCP", 80, null)), ingresses);
+
+        assertThat(granted(withoutRoot.plan(services, Set.of("8080/TCP 10.96.0.1:80"))))
+                .containsExactlyInAnyOrder(
+                        "8080/TCP 10.96.0.2:80",
+                        "127.96.0.2:8080/TCP 10.96.0.2:80",
+                        "127.96.0.1:8080/TCP 10.96.0.1:80");
+        assertThat(granted(planner.plan(services, Set.of("80/TCP 10.96.0.1:80"))))
+                .containsExactly("80/TCP 10.96.0.1:80");
     }
 }

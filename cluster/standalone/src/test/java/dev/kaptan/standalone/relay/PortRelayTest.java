@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.linux.NamespaceSockets;
-import dev.kaptan.linux.SocketTable.Listener;
+import dev.kaptan.linux.SocketTable;
+import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.http.ConnectionBudget;
 import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
@@ -22,12 +27,15 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** Both sides are this host's network. RestrictedHostIT has two. */
 @Timeout(60)
 class PortRelayTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+    private static final int LIMIT = 80;
 
     @AutoClose private final NamespaceSockets sockets = NamespaceSockets.ofThisThread();
     @AutoClose private final ServerSocket server = new ServerSocket(0, 10, LOOPBACK);
@@ -36,8 +44,10 @@ class PortRelayTest {
 
     PortRelayTest() throws IOException {}
 
-    private PortRelay relay(int maxConnections) {
-        return new PortRelay(sockets, sockets, maxConnections);
+    private Closeable forward(String protocol, InetSocketAddress from, InetSocketAddress to)
+            throws IOException {
+        var budget = new ConnectionBudget(() -> (long) LIMIT * ConnectionBudget.CONNECTION_BYTES);
+        return new PortRelay(sockets, sockets, budget).forward(protocol, from, to, null);
     }
 
     private Socket connect() throws IOException {
@@ -46,7 +56,7 @@ class PortRelayTest {
 
     @Test
     void eachDirectionEndsSeparately() throws IOException {
-        try (var _ = relay(1).forward("TCP", port, target);
+        try (var _ = forward("TCP", port, target);
                 var client = connect();
                 var accepted = server.accept()) {
             client.getOutputStream().write("request".getBytes(UTF_8));
@@ -61,14 +71,42 @@ class PortRelayTest {
     }
 
     @Test
-    void aRefusalAndTheLimitResetTheClient() throws IOException {
-        try (var _ = relay(1).forward("tcp", port, target);
-                var first = connect();
-                var accepted = server.accept()) {
-            assertReset();
+    void idleConnectionsLockNoClientOut() throws IOException {
+        try (var open = new Cleanups()) {
+            open.own(forward("tcp", port, target));
+            var oldest = open.own(connect());
+            var upstream = open.own(server.accept());
+            for (int i = 0; i < 2 * LIMIT; i++) {
+                open.own(connect()).getOutputStream().write(i);
+                assertThat(open.own(server.accept()).getInputStream().read()).isEqualTo(i);
+            }
+
+            assertThatThrownBy(oldest.getInputStream()::read).isInstanceOf(SocketException.class);
+            assertThatThrownBy(upstream.getInputStream()::read).isInstanceOf(SocketException.class);
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void otherUsersAreOneClient() throws IOException {
+        int uid = (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+        var table = SocketTable.ofThisThread();
+        try (var socket = new Socket(LOOPBACK, target.getPort())) {
+            var client = socket.getLocalSocketAddress();
+            var own = PortRelay.byUser(table, uid);
+            var others = PortRelay.byUser(table, uid + 1);
+
+            assertThat(own.of(target, client)).isNotEqualTo(own.of(port, client));
+            assertThat(others.of(target, client))
+                    .isEqualTo(others.of(port, new InetSocketAddress("127.0.0.9", 1)))
+                    .isNotEqualTo(own.of(target, client));
+        }
+    }
+
+    @Test
+    void aRefusalResetsTheClient() throws IOException {
         server.close();
-        try (var _ = relay(1).forward("tcp", port, target)) {
+        try (var _ = forward("tcp", port, target)) {
             assertReset();
         }
     }
@@ -86,19 +124,13 @@ class PortRelayTest {
 
     @Test
     void aTakenPortIsReported() {
-        assertThatThrownBy(() -> relay(1).forward("tcp", target, target))
-                .isInstanceOf(BindException.class);
+        assertThatThrownBy(() -> forward("tcp", target, target)).isInstanceOf(BindException.class);
     }
 
     @Test
     void eachOfManyUdpClientsGetsItsOwnResponse() throws IOException {
         try (var echo = new DatagramSocket(0, LOOPBACK);
-                var _ =
-                        relay(200)
-                                .forward(
-                                        "udp",
-                                        port,
-                                        (InetSocketAddress) echo.getLocalSocketAddress())) {
+                var _ = forward("udp", port, (InetSocketAddress) echo.getLocalSocketAddress())) {
             for (int i = 0; i < 300; i++) {
                 try (var client = new DatagramSocket()) {
                     var text = "x".repeat(i * 100 + 1);
@@ -115,22 +147,5 @@ class PortRelayTest {
         socket.setSoTimeout(30_000);
         socket.receive(packet);
         return packet;
-    }
-
-    @Test
-    void theHostsServersAreImportedOnlyOnLoopback() {
-        var servers =
-                List.of(tcp("0.0.0.0", 1), tcp("::", 2), tcp("127.0.0.53", 3), tcp("192.0.2.1", 4));
-
-        assertThat(HostPortImporter.onLoopback(servers))
-                .containsExactlyInAnyOrder(
-                        tcp("127.0.0.1", 1),
-                        tcp("127.0.0.1", 2),
-                        tcp("::1", 2),
-                        tcp("127.0.0.53", 3));
-    }
-
-    private static Listener tcp(String address, int port) {
-        return new Listener("tcp", InetAddress.ofLiteral(address), port);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Limits the memory and file descriptors of connections that have no authenticated request in
@@ -52,11 +53,37 @@ public final class ConnectionBudget {
     }
 
     private final LongSupplier limit;
+    private final Supplier<ClientKeys> keys;
     private final AtomicLong used = new AtomicLong();
     private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
 
-    ConnectionBudget(LongSupplier limit) {
+    /** Tells the clients of listeners apart. */
+    public interface ClientKeys {
+
+        /** Returns an object that is equal for the connections that count as one client's. */
+        Object of(SocketAddress local, SocketAddress remote);
+    }
+
+    /**
+     * Creates a budget whose clients are an address on one listener.
+     *
+     * @param limit in bytes
+     */
+    public ConnectionBudget(LongSupplier limit) {
+        this(limit, () -> ConnectionBudget::byAddress);
+    }
+
+    /**
+     * @param limit in bytes
+     * @param keys called once for each round of evictions, so it may be slow
+     */
+    public ConnectionBudget(LongSupplier limit, Supplier<ClientKeys> keys) {
         this.limit = limit;
+        this.keys = keys;
+    }
+
+    private static Object byAddress(SocketAddress local, SocketAddress remote) {
+        return List.of(local, remote instanceof InetSocketAddress ip ? ip.getAddress() : remote);
     }
 
     /** Returns how many file descriptors this process may have. */
@@ -75,8 +102,7 @@ public final class ConnectionBudget {
      * @param evict closes the connection without blocking; any thread may call it
      */
     public Account open(SocketAddress local, SocketAddress remote, int idleBytes, Runnable evict) {
-        var client = remote instanceof InetSocketAddress ip ? ip.getAddress() : remote;
-        var account = new Account(List.of(local, client), idleBytes, evict);
+        var account = new Account(local, remote, idleBytes, evict);
         accounts.add(account);
         account.onReceived(0);
         return account;
@@ -98,7 +124,7 @@ public final class ConnectionBudget {
 
     private record Candidate(Account account, long bytes, double byteNanos) {}
 
-    /** The connections from one address to one listener. */
+    /** The connections that have the same one of the {@link ClientKeys}. */
     private static final class Client {
         final PriorityQueue<Candidate> connections =
                 new PriorityQueue<>(comparingDouble(Candidate::byteNanos).reversed());
@@ -125,25 +151,29 @@ public final class ConnectionBudget {
     }
 
     private PriorityQueue<Client> largestClientsFirst() {
-        var byAddress = new HashMap<Object, Client>();
+        var byKey = new HashMap<Object, Client>();
+        var key = keys.get();
         long now = System.nanoTime();
         for (var account : accounts) {
             var candidate = account.candidate(now);
             if (candidate.bytes() > 0) {
-                var client = byAddress.computeIfAbsent(account.client, key -> new Client());
+                var client =
+                        byKey.computeIfAbsent(
+                                key.of(account.local, account.remote), absent -> new Client());
                 client.connections.add(candidate);
                 client.bytes += candidate.bytes();
             }
         }
         var clients = new PriorityQueue<Client>(comparingLong(client -> -client.bytes));
-        clients.addAll(byAddress.values());
+        clients.addAll(byKey.values());
         return clients;
     }
 
     /** What one connection takes of the budget. */
     public final class Account implements AutoCloseable {
 
-        private final Object client;
+        private final SocketAddress local;
+        private final SocketAddress remote;
         private final int idleBytes;
         private final Runnable evict;
         private long sinceNanos = System.nanoTime();
@@ -154,8 +184,9 @@ public final class ConnectionBudget {
         private long counted;
         private volatile boolean open = true;
 
-        private Account(Object client, int idleBytes, Runnable evict) {
-            this.client = client;
+        private Account(SocketAddress local, SocketAddress remote, int idleBytes, Runnable evict) {
+            this.local = local;
+            this.remote = remote;
             this.idleBytes = idleBytes;
             this.evict = evict;
         }

@@ -60,7 +60,8 @@ final class UrlRewriter {
         var scheme = requireNonNullElse(redirect.getScheme(), request.secure() ? "https" : "http");
         int usual = scheme.equals("https") ? HTTPS : HTTP;
         int derived = redirect.getScheme() == null ? port : usual;
-        int chosen = requireNonNullElse(redirect.getPort(), derived);
+        int named = requireNonNullElse(redirect.getPort(), derived);
+        int chosen = redirect.getHostname() == null ? request.reachablePort(port, named) : named;
         return scheme
                 + "://"
                 + requireNonNullElse(redirect.getHostname(), request.host())

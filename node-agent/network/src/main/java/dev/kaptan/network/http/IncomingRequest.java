@@ -1,5 +1,7 @@
 package dev.kaptan.network.http;
 
+import dev.kaptan.linux.Rootless;
+
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -30,6 +32,19 @@ public record IncomingRequest(
         InetAddress client) {
 
     private static final int MAX_PARAMETERS = 1024;
+
+    /**
+     * Returns the port at which the client reaches another port of this proxy. It differs for a
+     * client on the host of a cluster without root, where low ports are published higher.
+     *
+     * @param listener the port that has received this request
+     */
+    public int reachablePort(int listener, int other) {
+        return headers.get(HttpHeaderNames.HOST, "")
+                        .endsWith(":" + (listener + Rootless.PORT_OFFSET))
+                ? Rootless.publishedPort(other)
+                : other;
+    }
 
     /** Returns the path and the query. */
     public String target() {

@@ -4,6 +4,7 @@ import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpScheme;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +31,13 @@ record HttpsRedirect(boolean withTls, boolean always, boolean keepsTrailingSlash
             return null;
         }
         var kept = keepsTrailingSlash ? request.target() : Redirects.withoutTrailingSlash(request);
+        int port = request.reachablePort(HttpScheme.HTTP.port(), HttpScheme.HTTPS.port());
         return new RoutingDecision.Redirect(
                 HttpResponseStatus.PERMANENT_REDIRECT.code(),
-                "https://" + request.host() + kept,
+                "https://"
+                        + request.host()
+                        + (port == HttpScheme.HTTPS.port() ? "" : ":" + port)
+                        + kept,
                 headers -> {});
     }
 }

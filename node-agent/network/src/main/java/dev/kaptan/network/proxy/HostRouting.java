@@ -1,10 +1,13 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.Rootless;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +19,10 @@ final class HostRouting {
     /** A firewall rewrites its rules when it reloads. */
     private static final Duration FIREWALL_PERIOD = Duration.ofMinutes(1);
 
+    private static final Path ROUTE_LOCALNET =
+            Path.of("/proc/sys/net/ipv4/conf/all/route_localnet");
+
+    private final PrivilegedHostAccess host;
     private final ProxySettings settings;
     private final HostFirewall firewall;
     private final ServiceCidrRouteInstaller routes;
@@ -29,6 +36,7 @@ final class HostRouting {
     private long lastFirewallCheck;
 
     HostRouting(PrivilegedHostAccess host, ProxySettings settings) {
+        this.host = host;
         this.settings = settings;
         this.firewall = new HostFirewall(host, settings.table(), settings.podNetwork());
         this.routes =
@@ -37,8 +45,15 @@ final class HostRouting {
                 settings.bridgedNetworks().map(each -> new PodRouteGuard(host, each)).toList();
     }
 
-    /** Installs what is missing or due. Call it and {@link #invalidate} from one thread. */
+    /**
+     * Installs what is missing or due. Call it once the rules are written, and from the same thread
+     * as {@link #invalidate}.
+     */
     void ensure() throws IOException, InterruptedException {
+        if (!installed && settings.family() == IpFamily.IPV4 && Rootless.isEntered()) {
+            // For node ports at 127.0.0.1. No firewall removes the rules of this network (ADR 134).
+            host.setKernelFlag(ROUTE_LOCALNET, true);
+        }
         if (routesChanged.getAndSet(false) || !installed) {
             routes.add();
             routeSources = routeSources();

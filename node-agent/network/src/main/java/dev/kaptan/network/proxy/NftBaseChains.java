@@ -111,6 +111,7 @@ record NftBaseChains(ProxySettings settings) {
             chain strangers_of_loopback {
               type filter hook prerouting priority mangle
               iifname != "lo" ip daddr %4$s drop
+              iifname != "lo" ip saddr %4$s drop
             }
             chain after_prerouting {
               type filter hook prerouting priority dstnat + 1
@@ -228,14 +229,28 @@ record NftBaseChains(ProxySettings settings) {
             """;
 
     /**
-     * The chain that keeps a Pod's connections through pasta alive. Older versions send segments
-     * without flags, which NAT skips as invalid, so the node would respond to them with a reset.
+     * The chains for older versions of pasta, which omit the flag ACK. NAT skips a segment without
+     * flags as invalid, so the node would respond to it with a reset. A client ignores a refusal
+     * without ACK, so the node refuses its next attempt, a second later.
      */
     private static final String UPLINK =
             """
+            set uplink_refusals { type ipv4_addr . inet_service . ipv4_addr . inet_service; flags dynamic,timeout; timeout 3s; size 4096; }
             chain invalid_from_uplink {
                 type filter hook input priority filter - 2
-                iifname "%s" ct state invalid drop
+                iifname "%1$s" ct state invalid drop
+            }
+            chain uplink_prerouting {
+                type filter hook prerouting priority dstnat + 2
+                iifname "%1$s" tcp flags == rst add @uplink_refusals { ip daddr . tcp dport . ip saddr . tcp sport }
+            }
+            chain uplink_forward {
+                type filter hook forward priority filter + 1
+                tcp flags == syn ip saddr . tcp sport . ip daddr . tcp dport @uplink_refusals goto refuse
+            }
+            chain uplink_output {
+                type filter hook output priority filter + 1
+                tcp flags == syn ip saddr . tcp sport . ip daddr . tcp dport @uplink_refusals goto refuse
             }
             """;
 

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param externalTraffic whether new connections from interfaces other than the Pod bridge may
  *     reach Pods and Services
  * @param rewritesPackets whether rules may set addresses without NAT, which recent kernels allow
- *     only in the initial user namespace. Without that, ports are not served on loopback
+ *     only in the initial user namespace. Without that, only a cluster without root serves ports on
+ *     loopback
  * @param dualStack whether a second proxy serves the other family
  * @param nodeNetwork the CIDR of the nodes in network namespaces of this host, whose gateway it is;
  *     or null

@@ -5,6 +5,7 @@ import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.BridgeDevice;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.runtime.host.HostMounts;
@@ -111,9 +112,10 @@ public final class NodeNetwork {
     private void connect(String node, int index, List<IpPrefix> ranges) throws IOException {
         var inside = new StringBuilder();
         if (!Files.exists(sysfs(node).resolve("class/net/eth0"))) {
+            var mtu = Rootless.isEntered() ? " mtu " + Rootless.MTU : "";
             inside.append(
-                    "link add eth0 type veth peer name %s netns %d\n"
-                            .formatted(veth(node), ProcessHandle.current().pid()));
+                    "link add eth0%s type veth peer name %s%s netns %d\n"
+                            .formatted(mtu, veth(node), mtu, ProcessHandle.current().pid()));
         }
         inside.append("link set lo up\nlink set eth0 up\n");
         for (var range : ranges) {

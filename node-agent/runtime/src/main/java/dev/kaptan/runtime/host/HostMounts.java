@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -18,11 +19,7 @@ public final class HostMounts {
 
     private static final Path TABLE = Path.of("/proc/self/mounts");
 
-    /**
-     * The kernel's mount table. Each line has the ID, parent, device, root, mount point, options,
-     * and tags up to a hyphen.
-     */
-    private static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
+    static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final int TIMEOUT_SECONDS = 10;
@@ -53,7 +50,7 @@ public final class HostMounts {
      * twice.
      */
     public static synchronized @Nullable String makeShared(Path directory) throws IOException {
-        if (isShared(directory.toRealPath())) {
+        if (containing(read(MOUNTINFO), directory.toRealPath()).filter(Entry::shared).isPresent()) {
             return null;
         }
         var place = directory.toString();
@@ -61,22 +58,31 @@ public final class HostMounts {
         return failure == null ? mount("--make-shared", place) : failure;
     }
 
-    /** Returns whether the mount that contains this path has shared propagation. */
-    private static boolean isShared(Path real) throws IOException {
-        Path longest = Path.of("/");
-        boolean shared = false;
-        for (var line : Files.readAllLines(MOUNTINFO)) {
-            var fields = line.split(" ");
-            var place = Path.of(unescaped(fields[4]));
-            if (real.startsWith(place) && place.getNameCount() >= longest.getNameCount()) {
-                longest = place;
-                shared =
-                        Arrays.stream(fields, 6, fields.length)
-                                .takeWhile(field -> !field.equals("-"))
-                                .anyMatch(field -> field.startsWith("shared:"));
-            }
-        }
-        return shared;
+    /**
+     * A line of {@code mountinfo} (proc_pid_mountinfo(5)).
+     *
+     * @param source the device, and the directory of its file system that is mounted
+     */
+    record Entry(String id, String source, Path point, boolean shared) {}
+
+    static List<Entry> read(Path mountinfo) throws IOException {
+        return Files.readAllLines(mountinfo).stream()
+                .map(line -> List.of(line.split(" ", -1)))
+                .map(fields ->
+                        new Entry(
+                                fields.getFirst(),
+                                fields.get(2) + " " + fields.get(3),
+                                Path.of(unescaped(fields.get(4))),
+                                fields.subList(6, fields.indexOf("-")).stream()
+                                        .anyMatch(tag -> tag.startsWith("shared:"))))
+                .toList();
+    }
+
+    /** Returns the mount that contains a path without symbolic links. */
+    static Optional<Entry> containing(List<Entry> mounts, Path real) {
+        return mounts.reversed().stream()
+                .filter(mount -> real.startsWith(mount.point()))
+                .max(Comparator.comparing(mount -> mount.point().getNameCount()));
     }
 
     /**

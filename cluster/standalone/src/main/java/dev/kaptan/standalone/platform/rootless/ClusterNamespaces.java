@@ -3,6 +3,7 @@ package dev.kaptan.standalone.platform.rootless;
 import dev.kaptan.linux.CFunction;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
+import dev.kaptan.runtime.host.RootlessFiles;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 import dev.kaptan.standalone.platform.Platform;
 
@@ -35,15 +36,20 @@ public record ClusterNamespaces(List<String> options) {
             cover() {
                 cd "$1" && mount -n -t tmpfs -o mode=755 tmpfs "$1"
                 for name in *; do
-                    case $name in cni | containerd | kaptan-rootless | mount | netns | xtables.lock) continue ;; esac
+                    case $name in %3$s) continue ;; esac
                     if [ -L "$name" ]; then cp -P "./$name" "$1/" && continue; fi
                     if [ -d "$name" ]; then mkdir "$1/$name"; else : >"$1/$name"; fi
-                    mount -nc --rbind "./$name" "$1/$name" 2>/dev/null || true
+                    mount -nc --rbind "./$name" "$1/$name" 2>/dev/null || rm -d "$1/$name"
                 done
             }
-            cover /run
             cover /var/lib
-            mount -n -t tmpfs -o mode=755,X-mount.mkdir tmpfs /var/lib/cni
+            mkdir /var/lib/cni
+            mount -n --rbind /run /var/lib/cni
+            cover /run
+            mkdir -p %4$s
+            mount -n --move /var/lib/cni %4$s
+            printf %%s '%5$s' >%6$s
+            mount -n -t tmpfs -o mode=755 tmpfs /var/lib/cni
             mount -n -o remount,bind,ro /var/lib
             mkdir -p /run/netns %1$s
             : >%2$s
@@ -130,7 +136,13 @@ public record ClusterNamespaces(List<String> options) {
                                 "--preserve-credentials",
                                 "sh",
                                 "-ec",
-                                SET_UP.formatted(HOST_CGROUPS, Rootless.NETWORK)));
+                                SET_UP.formatted(
+                                        HOST_CGROUPS,
+                                        Rootless.NETWORK,
+                                        String.join(" | ", RootlessFiles.PRIVATE_NAMES),
+                                        RootlessFiles.HOST_RUN,
+                                        RootlessFiles.rootMount(),
+                                        Rootless.HostFact.ROOT_MOUNT.file())));
         if (!result.succeeded()) {
             throw new IOException(result.output().strip().lines().findFirst().orElse("no message"));
         }

@@ -7,9 +7,6 @@ import dev.kaptan.standalone.platform.ExternalPrograms;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +31,8 @@ public record Uplink(Path fetched, Path pidFile) {
             "--quiet --stderr --runas 0:0 --no-netns-quit --config-net --ns-ifname "
                     + Rootless.UPLINK
                     + " --address 169.254.78.2 --netmask 30 --gateway 169.254.78.1 --no-map-gw"
-                    + " --no-dhcp --no-dhcpv6 -t none -u none -T none -U none";
+                    + " --no-dhcp --no-dhcpv6 -t none -u none -T none -U none --mtu "
+                    + Rootless.MTU;
 
     public boolean isUp() {
         return Files.exists(Path.of("/sys/class/net", Rootless.UPLINK));
@@ -75,20 +73,6 @@ public record Uplink(Path fetched, Path pidFile) {
                 ? "you may not open /dev/net/tun: sudo chmod 666 /dev/net/tun"
                 : "/dev/net/tun is missing: sudo modprobe tun, or start the container with --device"
                         + " /dev/net/tun";
-    }
-
-    /** Records what the cluster cannot find out from its own network. Call it on the host's. */
-    public static void recordHost() throws IOException {
-        var lowest = Path.of("/proc/sys/net/ipv4/ip_unprivileged_port_start");
-        HostFact.LOWEST_PORT.record(
-                Files.exists(lowest) ? Files.readAllLines(lowest).getFirst() : "1024");
-        try (var socket = new DatagramSocket()) {
-            socket.connect(
-                    new InetSocketAddress("192.0.2.1", 9)); // selects a route, and sends nothing
-            HostFact.ADDRESS.record(socket.getLocalAddress().getHostAddress());
-        } catch (SocketException offline) {
-            HostFact.ADDRESS.record("");
-        }
     }
 
     /** Ends pasta. Idempotent. */

@@ -22,8 +22,7 @@ final class NetworkCells {
                     "ingressAddress",
                     CellFunction.text(NetworkCells::address),
                     "ingressPorts",
-                    CellFunction.text(ingress ->
-                            Json.at(ingress, "spec", "tls").isEmpty() ? "80" : "80, 443"),
+                    CellFunction.text(NetworkCells::ports),
                     "ingressClassParameters",
                     CellFunction.text(NetworkCells::parameters),
                     "networkPolicyPods",
@@ -39,6 +38,18 @@ final class NetworkCells {
                     CellFunction.text(NetworkCells::parent));
 
     private NetworkCells() {}
+
+    private static String ports(ObjectNode ingress) {
+        List<String> ports =
+                Json.objectsAt(ingress, "status", "loadBalancer", "ingress").stream()
+                        .map(ServiceCells::publishedPorts)
+                        .filter(published -> published.size() == 2)
+                        .findFirst()
+                        .orElse(List.of("80", "443"));
+        return Json.at(ingress, "spec", "tls").isEmpty()
+                ? ports.getFirst()
+                : String.join(", ", ports);
+    }
 
     private static String hosts(ObjectNode ingress) {
         List<ObjectNode> rules = Json.objectsAt(ingress, "spec", "rules");

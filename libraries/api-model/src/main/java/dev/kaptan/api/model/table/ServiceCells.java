@@ -54,12 +54,31 @@ final class ServiceCells {
             for (ObjectNode ingress :
                     Json.objectsAt(service, "status", "loadBalancer", "ingress")) {
                 String address = ingress.path("ip").asString("");
-                addresses.add(CellFunction.orElse(address, ingress.path("hostname").asString("")));
+                List<String> ports = publishedPorts(ingress);
+                if (Json.objectsAt(service, "spec", "ports").stream()
+                        .map(port -> port.path("port").asString(""))
+                        .toList()
+                        .containsAll(ports)) {
+                    addresses.add(
+                            CellFunction.orElse(address, ingress.path("hostname").asString("")));
+                } else {
+                    ports.forEach(port -> addresses.add(hostPort(address, port)));
+                }
             }
         }
         Json.at(service, "spec", "externalIPs").forEach(ip -> addresses.add(ip.asString("")));
         return CellFunction.orElse(
                 String.join(",", addresses), balanced ? "<pending>" : CellFunction.NONE);
+    }
+
+    /**
+     * Returns the ports of a load balancer on the host's loopback, which differ from the Service's
+     * in a cluster without root (ADR 134). Upstream's tables never show those of the status.
+     */
+    static List<String> publishedPorts(ObjectNode ingress) {
+        return Json.text(ingress, "ip").startsWith("127.")
+                ? texts(ingress, "ports", "port")
+                : List.of();
     }
 
     private static String ports(ObjectNode service) {

@@ -322,15 +322,15 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
 
     private static NodeDnsServer.Settings dnsSettings(
             ServiceProxyProperties properties, AgentProperties agent) {
-        var hostAddress = Rootless.HostFact.ADDRESS.read(); // the bridges are not on such a host
+
         return new NodeDnsServer.Settings(
                 agent.clusterDomain(),
                 ProxySettings.bridgeAddress(agent.clusterCidr()),
-                hostAddress.isEmpty()
-                        ? ProxySettings.bridgeAddress(
+                Rootless.isEntered()
+                        ? Rootless.HOST_ADDRESS
+                        : ProxySettings.bridgeAddress(
                                 Objects.requireNonNullElse(
-                                        properties.nodeCidr(), agent.clusterCidr()))
-                        : hostAddress,
+                                        properties.nodeCidr(), agent.clusterCidr())),
                 Path.of("/etc/resolv.conf"),
                 agent.dataDir().resolve("dns-port"));
     }

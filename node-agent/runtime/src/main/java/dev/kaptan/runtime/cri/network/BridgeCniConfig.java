@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.address.PodCidrs;
 
 import java.util.List;
@@ -46,7 +47,7 @@ final class BridgeCniConfig {
               "type": "bridge",
               "bridge": "%s",
               "isGateway": true,
-              "hairpinMode": true,
+              "hairpinMode": true,%s
               "ipam": {
                 "type": "host-local",
                 "dataDir": %s,
@@ -64,6 +65,7 @@ final class BridgeCniConfig {
                 .formatted(
                         quoted("kaptan-" + node),
                         settings.bridge(),
+                        Rootless.isEntered() ? " \"mtu\": " + Rootless.MTU + "," : "",
                         quoted(settings.addressDirectory().toString()),
                         ranges,
                         routes);
