@@ -239,7 +239,9 @@ public final class ContainerMountResolver {
         var redirects = directories.redirects();
         for (var parent : List.copyOf(mounts)) {
             if (redirects.hasDirectoriesIn(parent) && engineIsLocal.getAsBoolean()) {
-                redirects.mountsInside(parent).forEach(inside -> add(mounts, inside));
+                var all = redirects.withNodeDirectories(parent);
+                mounts.set(mounts.indexOf(parent), all.getFirst());
+                all.stream().skip(1).forEach(inside -> add(mounts, inside));
             }
         }
     }

@@ -18,7 +18,8 @@ final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var source = claimed.spec().getHostPath();
-        return HostPathTypeChecker.prepare(
-                Path.of(source.getPath()), source.getType(), claimed.remount());
+        var path = Path.of(source.getPath());
+        HostPathTypeChecker.requireOnHost(path);
+        return HostPathTypeChecker.prepare(path, source.getType(), claimed.remount());
     }
 }

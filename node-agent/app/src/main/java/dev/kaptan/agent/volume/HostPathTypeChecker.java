@@ -1,6 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.runtime.host.RootlessFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,15 @@ final class HostPathTypeChecker {
             AtomicWriter.setMode(path, FILE_MODE);
         }
         require(Files.isRegularFile(path), path, "a file");
+    }
+
+    /** Checks that the data of a PersistentVolume at this path would outlive the cluster. */
+    static void requireOnHost(Path path) throws IOException {
+        if (!RootlessFiles.isOnHost(path)) {
+            throw PodConfigException.of(
+                    "%s is in the memory of this cluster without root, not on the host"
+                            .formatted(path));
+        }
     }
 
     static boolean isBlockDevice(Path path) throws IOException {

@@ -2,6 +2,7 @@ package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.csi.KubeletDirectory;
 import dev.kaptan.agent.hostpath.HostPathRedirects;
+import dev.kaptan.runtime.host.RootlessFiles;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -37,9 +38,27 @@ final class HostPathVolumePlugin implements VolumePlugin {
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
         redirects.createFor(path);
+        if (!setup.remount()) {
+            warnOfDifferences(setup, path);
+        }
         HostPathTypeChecker.prepare(path, setup.volume().getHostPath().getType(), setup.remount());
         if (kubelet.contains(path) && propagates(setup.pod(), setup.volume())) {
             kubelet.makeSharedMount();
+        }
+    }
+
+    /** Reports where an agent without root cannot show a Pod what it expects. */
+    private void warnOfDifferences(VolumeSetupContext setup, Path path) throws IOException {
+        if (!RootlessFiles.isOnHost(path)) {
+            setup.warnings()
+                    .accept(
+                            "HostPathDiffers",
+                            "%s is in the memory of this cluster without root, so the host does not see what Pods write there"
+                                    .formatted(path));
+        }
+        var difference = redirects.differenceIn(path);
+        if (difference != null) {
+            setup.warnings().accept("HostPathDiffers", difference);
         }
     }
 

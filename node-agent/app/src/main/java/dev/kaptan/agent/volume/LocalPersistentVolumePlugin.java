@@ -28,6 +28,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var path = Path.of(claimed.spec().getLocal().getPath());
+        HostPathTypeChecker.requireOnHost(path);
         if (!Files.exists(path)) {
             throw VolumeException.of(
                     "NewMounter initialization",

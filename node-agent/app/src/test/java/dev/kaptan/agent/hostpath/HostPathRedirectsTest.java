@@ -9,6 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,18 +48,35 @@ class HostPathRedirectsTest {
         var parent = Mount.readOnly(host.resolve("etc").toString(), "/host/etc");
 
         assertThat(redirects.hasDirectoriesIn(parent)).isTrue();
-        assertThat(redirects.mountsInside(parent))
+        assertThat(redirects.withNodeDirectories(parent))
                 .containsExactly(
+                        parent,
                         Mount.readOnly(node.resolve("net").toString(), "/host/etc/cni/net.d"));
         assertThat(host.resolve("etc/cni/net.d")).as("the mount point").isDirectory();
     }
 
     @Test
     void aMountOfVarShowsBothLogDirectories() {
-        assertThat(redirects.mountsInside(Mount.readWrite(host + "/var", "/v")))
+        assertThat(redirects.withNodeDirectories(Mount.readWrite(host + "/var", "/v")))
                 .containsExactly(
+                        Mount.readWrite(host + "/var", "/v"),
                         Mount.readWrite(node + "/container-logs", "/v/log/containers"),
                         Mount.readWrite(node + "/logs", "/v/log/pods"));
+    }
+
+    /** A file in the way denies the mount points to root too. */
+    @Test
+    void withoutMountPointsTheNodeHasItsOwnParentAndSaysSo() throws IOException {
+        var logs = Files.createFile(Files.createDirectory(host.resolve("var")).resolve("log"));
+
+        assertThat(redirects.withNodeDirectories(Mount.readWrite(logs.toString(), "/l")))
+                .containsExactly(
+                        Mount.readWrite(node + "/host-log", "/l"),
+                        Mount.readWrite(node + "/container-logs", "/l/containers"),
+                        Mount.readWrite(node + "/logs", "/l/pods"));
+        assertThat(redirects.differenceIn(logs)).contains(node + "/host-log", "mkdir -p " + logs);
+        assertThat(redirects.differenceIn(host.resolve("var"))).contains("lacks the node's");
+        assertThat(redirects.differenceIn(host.resolve("etc"))).isNull();
     }
 
     @Test
