@@ -87,6 +87,7 @@ class DockerDesktopIT {
                 .contains(
                         "Creating the container",
                         "address=127.0.0.1",
+                        "Hello from my own image\n",
                         "/ui/#code=",
                         "Ada was here");
         assertThat(output.lines()).filteredOn("Hello from the guestbook"::equals).hasSize(2);

@@ -39,6 +39,10 @@ record DocumentedCommands(String script, List<String> expected) {
                             commands =
                                     "code=0; { %s} || code=$?; [ $code = %s ]\n"
                                             .formatted(commands, value);
+                    case "needs" ->
+                            commands =
+                                    "if %s >/dev/null 2>&1; then\n%sfi\n"
+                                            .formatted(value, commands);
                     case "prints" -> expected.add(value);
                     default -> throw new IllegalArgumentException(page + ": " + mark.group());
                 }

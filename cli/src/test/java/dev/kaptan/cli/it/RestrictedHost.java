@@ -109,30 +109,48 @@ final class RestrictedHost implements AutoCloseable {
                 && Files.isExecutable(Path.of("/usr/bin/newuidmap"));
     }
 
+    /** Replaces Debian 12's pasta with the newest that Debian has. Call it before the start. */
+    void useCurrentPasta() {
+        host.shell(
+                "for each in %s/pasta*; do mount --bind %s $each; done"
+                        .formatted(TOOLS, TOOLS.resolveSibling("engines/podman/pasta")));
+    }
+
+    SimulatedHost neighbor() {
+        return neighbor;
+    }
+
     /** Runs a script in the account's checkout, with a new login's variables. */
     ExternalCommand.Result tryShell(String script) {
-        return host.run(
-                List.of(
-                        "setpriv",
-                        "--reuid=" + uid,
-                        "--regid=" + uid,
-                        "--clear-groups",
-                        "env",
-                        "-i",
-                        "-C",
-                        home.toString(),
-                        "HOME=" + home,
-                        "KUBECONFIG=" + home.resolve(".kaptan/kubeconfig"),
-                        "PATH=/usr/local/bin:/usr/bin:/bin:" + TOOLS,
-                        "JAVA_HOME=" + System.getProperty("java.home"),
-                        "KAPTAN_DIST=/var/lib/build",
-                        "KAPTAN_NO_AOT=yes",
-                        "KAPTAN_TIERED=1",
-                        "bash",
-                        "-euo",
-                        "pipefail",
-                        "-c",
-                        script));
+        return host.run(login(script));
+    }
+
+    ExternalCommand.BackgroundProcess startShell(String script) {
+        return host.command(login(script)).start();
+    }
+
+    private List<String> login(String script) {
+        return List.of(
+                "setpriv",
+                "--reuid=" + uid,
+                "--regid=" + uid,
+                "--clear-groups",
+                "env",
+                "-i",
+                "-C",
+                home.toString(),
+                "HOME=" + home,
+                "KUBECONFIG=" + home.resolve(".kaptan/kubeconfig"),
+                "PATH=/usr/local/bin:/usr/bin:/bin:" + TOOLS,
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "KAPTAN_DIST=/var/lib/build",
+                "KAPTAN_NO_AOT=yes",
+                "KAPTAN_TIERED=1",
+                "bash",
+                "-euo",
+                "pipefail",
+                "-c",
+                script);
     }
 
     String shell(String script) {

@@ -23,14 +23,14 @@ import java.util.stream.Stream;
         value = "dev.kaptan.cli.it.RestrictedHost#isSupported",
         disabledReason = "needs root, uidmap and pasta; tools/install-test-tools installs them")
 class RestrictedHostIT {
-    private static final String QUICK_START =
+    static final String QUICK_START =
             "awk '/^## Run a local cluster/ { section = 1 } section && /^```/ { if (shell) exit;"
                     + " shell = 1; next } shell' README.md | bash -eu";
 
     /** The argument is the Pod's user. */
-    private static final String WORKLOAD =
+    static final String WORKLOAD =
             """
-            kubectl delete service hello
+
             kubectl apply -f - <<'END'
             ---
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
@@ -53,12 +53,12 @@ class RestrictedHostIT {
             kubectl wait --for=condition=Ready pod/web --timeout=3m
             """;
 
-    private static final String FROM_POD =
+    static final String FROM_POD =
             "kubectl exec web -- sh -c 'timeout 3 wget -qO- %s || echo unreachable'";
 
-    private static final String HELLO = "hello2";
+    private static final String HELLO = "hello";
 
-    private static final String NODE_PORT =
+    static final String NODE_PORT =
             "curl -sS -m 3 127.0.0.1:$(kubectl get service web -o jsonpath='{..nodePort}')";
     private static final String DENY_ALL =
             "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},"
@@ -101,7 +101,9 @@ class RestrictedHostIT {
                 "curl -sS -m 3 127.0.0.1:"
                         + (privileges == Privileges.ROOT_WITHOUT_CGROUPS ? 80 : 8080),
                 page);
-        host.shell("kubectl expose deployment hello --name hello2 --port 80");
+        host.await(
+                "curl -sS -m 3 $(kubectl get service hello --no-headers | awk '{ print $4 }')",
+                "Hello from");
         host.await(FROM_POD.formatted(HELLO), "Hello from");
         host.await(FROM_POD.formatted(RestrictedHost.NEIGHBOR), "reached");
         assertThat(
@@ -183,9 +185,7 @@ class RestrictedHostIT {
             host.shell(
                     "./kaptan restart --nodes 2; kubectl cordon node-1; kubectl rollout restart"
                             + " deployment/hello; kubectl rollout status deployment/hello");
-            host.shell(
-                    "kubectl uncordon node-1; kubectl expose deployment hello --name hello2 --port"
-                            + " 80");
+            host.shell("kubectl uncordon node-1");
             host.await(FROM_POD.formatted(HELLO), "Hello from");
 
             assertThat(host.tryShell("./kaptan restart --engine simulated").all())
@@ -228,17 +228,21 @@ class RestrictedHostIT {
         var nodePorts = host.shell("kubectl get services -A -o jsonpath='{..nodePort}'").split(" ");
         var expected =
                 Stream.concat(Stream.of("5000", "6443", "8080", "8443"), Stream.of(nodePorts))
-                        .map("127.0.0.1:"::concat)
+                        .map("127:"::concat)
                         .toList();
         // pasta keeps a socket for the responses to an outgoing datagram, such as a DNS query.
-        assertThat(host.asRoot().shell("ss -Hltunp | awk '!/^udp.*pasta/ { print $5 }'").lines())
+        assertThat(
+                        host.asRoot()
+                                .shell("ss -Hltunp | awk '!/^udp.*pasta/ { print $5 }'")
+                                .replaceAll("(?m)^127[.0-9]+", "127")
+                                .lines())
                 .isSubsetOf(expected);
         assertThat(host.asRoot().shell("ss -Hlx")).as("abstract sockets").doesNotContain("@");
         assertThat(
                         host.tryShell(
                                         "kubectl exec web -- sh -c 'for each in 169.254.78.1"
-                                                + " 192.168.77.1 10.244.0.1; do nc -w 2 $each 5000"
-                                                + " </dev/null && echo open; done'")
+                                            + " 192.168.77.1 10.244.0.1 host.kaptan.internal; do nc"
+                                            + " -w 2 $each 5000 </dev/null && echo open; done'")
                                 .output())
                 .as("the host's loopback, from a Pod")
                 .isEmpty();

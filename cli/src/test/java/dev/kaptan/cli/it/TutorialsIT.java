@@ -55,7 +55,11 @@ class TutorialsIT {
         assumeThat(ExternalTools.missing()).as("missing tools").isEmpty();
 
         assertThat(follow("getting-started.md"))
-                .contains("Hello from the guestbook", "/ui", "Ada was here");
+                .contains(
+                        "Hello from the guestbook",
+                        "Hello from my own image\n",
+                        "/ui",
+                        "Ada was here");
         assertThat(home.resolve("data/kaptan/default")).doesNotExist();
         assertThat(Files.readString(home.resolve("kubeconfig"))).doesNotContain("kaptan");
     }
