@@ -263,7 +263,6 @@ final class UpCommand implements Callable<Integer> {
         if (cluster.isSimulated()) {
             return "# simulated Pods serve no traffic";
         }
-
         return ready.servicesWork()
                 ? "kubectl expose deployment hello --port 80 --type LoadBalancer  # kubectl get"
                         + " service: its EXTERNAL-IP opens in a browser"

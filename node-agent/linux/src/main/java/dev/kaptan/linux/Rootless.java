@@ -25,8 +25,11 @@ public final class Rootless {
     /** The MTU of the uplink, and so of all Pods: pasta neither sends nor accepts fragments. */
     public static final int MTU = 65_520;
 
-    /** The address on the cluster's network at which Pods reach the host's servers. */
-    public static final String HOST_ADDRESS = "169.254.78.5";
+    /**
+     * The address on the cluster's network at which Pods reach the host's servers. It is not
+     * link-local, so that an EndpointSlice may have it.
+     */
+    public static final String HOST_ADDRESS = "192.168.255.253";
 
     /** How much higher a port is published if only root may listen on it. */
     public static final int PORT_OFFSET = 8000;

@@ -101,11 +101,11 @@ public final class ListenPortChecker {
     /** Returns a message for each port of the host that is in use, or for the first invalid one. */
     public static List<String> problems(ClusterOptions options) {
         var ports = new ListenPortChecker(options);
-        var unused = Rootless.isEntered() ? internalPorts(options) : List.<Integer>of();
+        var internal = Rootless.isEntered() ? internalPorts(options) : List.<Integer>of();
         return ports.outOfRange()
                 .or(ports::duplicate)
                 .map(List::of)
-                .orElseGet(() -> ports.inUse(unused).toList());
+                .orElseGet(() -> ports.inUse(internal).toList());
     }
 
     static boolean areFree(ClusterOptions options) {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -62,18 +63,19 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
                                 forwardsOf(service).stream()
                                         .map(forward -> new Claim(service, forward, null)))
                         .sorted(
-                                Comparator.comparing((Claim claim) -> !comesFirst(claim.service()))
-                                        .thenComparing(
-                                                claim -> !running.contains(claim.forward().key()))
+                                Comparator.comparing((Claim claim) ->
+                                                !running.contains(claim.forward().key()))
                                         .thenComparing(PortPlanner::since)
                                         .thenComparing(claim -> nameOf(claim.service())))
                         .toList();
+        var ofProxies = localhostPortsOfProxies(ordered);
         var onLocalhost = new HashMap<String, String>();
         var onOwnAddresses = new HashMap<String, String>();
         var claims = new ArrayList<Claim>();
         for (var claim : ordered) {
             var owners = claim.forward().isOnLocalhost() ? onLocalhost : onOwnAddresses;
-            var refusal = refusal(claim, owners);
+            var proxy = ofProxies.get(claim.forward().listener());
+            var refusal = proxy != null && yields(claim) ? usedBy(proxy) : refusal(claim, owners);
             if (refusal == null) {
                 owners.put(claim.forward().listener(), nameOf(claim.service()));
             }
@@ -82,10 +84,36 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
         return claims;
     }
 
-    private boolean comesFirst(Service service) {
-        return ownAddresses
-                && (ObjectKey.of(service).equals(IngressController.SERVICE)
-                        || GatewayServiceMetadata.ownerOf(service) != null);
+    private static Map<String, String> localhostPortsOfProxies(List<Claim> claims) {
+        var owners = new HashMap<String, String>();
+        claims.stream()
+                .filter(claim -> claim.forward().isOnLocalhost() && isProxy(claim.service()))
+                .forEach(claim ->
+                        owners.putIfAbsent(claim.forward().listener(), nameOf(claim.service())));
+        return owners;
+    }
+
+    private static boolean isProxy(Service service) {
+        return ObjectKey.of(service).equals(IngressController.SERVICE)
+                || GatewayServiceMetadata.ownerOf(service) != null;
+    }
+
+    /** Returns whether an Ingress or a Gateway may take a port of localhost from this claim. */
+    private boolean yields(Claim claim) {
+        return !isProxy(claim.service()) && atOwnAddress(claim).isPresent();
+    }
+
+    /** Returns the port at a LoadBalancer's own address that a claim repeats on localhost. */
+    Optional<PortForward> atOwnAddress(Claim claim) {
+        return balancerPortsOf(claim.service()).stream()
+                .filter(own ->
+                        !own.isOnLocalhost()
+                                && own.at(PortForward.LOCALHOST).equals(claim.forward()))
+                .findFirst();
+    }
+
+    private static String usedBy(String service) {
+        return "the Service " + service + " uses it";
     }
 
     private static String since(Claim claim) {
@@ -98,7 +126,7 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
     private static @Nullable String refusal(Claim claim, Map<String, String> owners) {
         var owner = owners.get(claim.forward().listener());
         if (owner != null) {
-            return "the Service " + owner + " uses it";
+            return usedBy(owner);
         }
         if (claim.forward().protocol().equals("SCTP")) {
             return "only TCP and UDP are supported";

@@ -188,11 +188,8 @@ public final class PortPublisher implements AutoCloseable {
 
     /** A port that is missing only on localhost is no reason for a warning. */
     private void report(PortPlanner.Claim claim, String problem, Set<PortForward> published) {
-        var forward = claim.forward();
-        planner.balancerPortsOf(claim.service()).stream()
-                .filter(own ->
-                        published.contains(own) && forward.equals(own.at(PortForward.LOCALHOST)))
-                .findFirst()
+        planner.atOwnAddress(claim)
+                .filter(published::contains)
                 .ifPresentOrElse(
                         own ->
                                 events.normal(
@@ -203,7 +200,7 @@ public final class PortPublisher implements AutoCloseable {
                                                         own.servicePort(),
                                                         own.listener(),
                                                         problem)),
-                        () -> warn(claim.service(), forward, problem));
+                        () -> warn(claim.service(), claim.forward(), problem));
     }
 
     /** Returns why the forwarder did not start, or null. */

@@ -45,7 +45,7 @@ final class RootlessNetwork implements AutoCloseable {
     /** A bridge without ports, which only carries {@link Rootless#HOST_ADDRESS}. */
     private static final String HOST_DEVICE = "kaptan-host";
 
-    private static final String HOST_RANGE = "169.254.78.4/30";
+    private static final String HOST_RANGE = "192.168.255.252/30";
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(2);
     private static final int SYNCS_PER_UPLINK_RETRY = 5;
 

@@ -192,5 +192,10 @@ class PortPlannerTest {
                         "127.96.0.1:8080/TCP 10.96.0.1:80");
         assertThat(granted(planner.plan(services, Set.of("80/TCP 10.96.0.1:80"))))
                 .containsExactly("80/TCP 10.96.0.1:80");
+
+        ingresses.getSpec().setPorts(List.of(port("TCP", 30003, null)));
+        var withNodePort = List.of(service(3, "NodePort", port("TCP", 80, 30003)), ingresses);
+        assertThat(granted(withoutRoot.plan(withNodePort, Set.of("30003/TCP 10.96.0.3:80"))))
+                .containsExactly("30003/TCP 10.96.0.3:80", "127.96.0.2:30003/TCP 10.96.0.2:30003");
     }
 }

@@ -6,7 +6,6 @@ import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.Rootless.HostFact;
 
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,8 +50,8 @@ public final class RootlessFiles {
                     if (!PRIVATE_NAMES.contains(name)) {
                         link(entry, RUN.resolve(name));
                     }
-                } catch (FileSystemException changing) {
-                    // The host has removed it, or another process of the cluster has linked it.
+                } catch (IOException changing) {
+                    // The host has removed it, or another process of the cluster is linking it.
                 }
             }
         }
