@@ -94,9 +94,9 @@ final class CommandSequence {
                     acknowledged.putAll(
                             workload(first())
                                     .store(step.variant(), name(), nodesOf(first()).getLast()));
-            case SAVE -> save();
+            case SAVE -> underLoad(this::save);
             case LOAD -> load();
-            case BACKUP -> backUp();
+            case BACKUP -> underLoad(this::backUp);
             case RESTORE -> restore();
             case CLONE -> exportAndClone();
             case ROTATE -> rotate();
@@ -105,8 +105,21 @@ final class CommandSequence {
         }
     }
 
+    private void underLoad(ModelLedger.Save command) throws Exception {
+        if (isSimulated()) {
+            command.run();
+        } else {
+            new ModelLedger(first()).during(command, nodesOf(first()), 2 + step.choice());
+        }
+    }
+
+    private boolean isSimulated() {
+        return settings.engine().equals("simulated");
+    }
+
     private void assertInvariants() throws IOException {
         assertDataIsReadable();
+        new ModelLedger(first()).assertOneMoment();
         var nodes = new ArrayList<String>();
         for (var host : hosts) {
             assertThat(host.processes(SUPERVISOR)).as("supervisors of " + host.data).hasSize(1);
@@ -377,9 +390,12 @@ final class CommandSequence {
                         + Files.writeString(
                                 site.directory.resolve("passphrase"), "a long passphrase");
         String[] export = {"snapshot", "export", file, passphrase};
-        if (!step.is("export") || attemptAndRecover(first(), false, export) != Outcome.SUCCEEDED) {
-            first().kaptan(export).orThrow();
-        }
+        underLoad(() -> {
+            if (!step.is("export")
+                    || attemptAndRecover(first(), false, export) != Outcome.SUCCEEDED) {
+                first().kaptan(export).orThrow();
+            }
+        });
         var clone = site.newDirectory(first().host, build);
         String[] up = {"up", "--from=" + file, passphrase};
         if (!step.is("up")) {
@@ -389,6 +405,7 @@ final class CommandSequence {
             clone.recover("up");
         }
         assertThat(workload(clone).read(clone)).as("the clone's data").isEqualTo(acknowledged);
+        new ModelLedger(clone).assertOneMoment();
         workload(clone).assertWorks(name(), nodesOf(first()));
         workload(clone).write(name());
         clone.reset();
@@ -458,7 +475,7 @@ final class CommandSequence {
     }
 
     private ModelWorkload workload(ModelHost host) {
-        return new ModelWorkload(host, !settings.engine().equals("simulated"));
+        return new ModelWorkload(host, !isSimulated());
     }
 
     private String name() {

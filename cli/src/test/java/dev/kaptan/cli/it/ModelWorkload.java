@@ -166,6 +166,9 @@ record ModelWorkload(ModelHost host, boolean real) {
                         .orThrow();
         var data = new TreeMap<String, String>();
         for (var object : JsonMapper.shared().readTree(json).path("items")) {
+            if (!text(object, "/metadata/labels/" + ModelLedger.LABEL).isEmpty()) {
+                continue;
+            }
             var kind = text(object, "/kind");
             var name = kind + "/" + text(object, "/metadata/name");
             boolean isData = !text(object, "/metadata/labels/data").isEmpty();
@@ -229,7 +232,7 @@ record ModelWorkload(ModelHost host, boolean real) {
         return Path.of("/proc/" + keeper.getFirst().pid(), "root/data");
     }
 
-    private Path volume(String claim) throws IOException {
+    Path volume(String claim) throws IOException {
         return find(
                 host,
                 "volumes/"
@@ -250,7 +253,7 @@ record ModelWorkload(ModelHost host, boolean real) {
         host.kubectl(manifest, "create", "--validate=false", "-f", "-").orThrow();
     }
 
-    private void await(String condition, String... objects) {
+    void await(String condition, String... objects) {
         var args =
                 new ArrayList<>(
                         List.of(
