@@ -61,6 +61,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-e2e</artifactId>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

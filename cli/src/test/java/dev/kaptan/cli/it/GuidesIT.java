@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -58,10 +57,7 @@ class GuidesIT {
                 }
             }
         }
-        var part = System.getProperty("kaptan.part", "1/1").split("/", 2);
-        return IntStream.range(0, tests.size())
-                .filter(i -> i % Integer.parseInt(part[1]) == Integer.parseInt(part[0]) - 1)
-                .mapToObj(tests::get);
+        return TestParts.select(tests);
     }
 
     private String busybox() {

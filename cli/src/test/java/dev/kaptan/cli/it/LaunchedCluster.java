@@ -119,7 +119,7 @@ public final class LaunchedCluster implements TestCluster {
     }
 
     /** Starts the cluster, and removes it if it fails to start. */
-    private LaunchedCluster started(Runnable start) {
+    LaunchedCluster started(Runnable start) {
         try {
             start.run();
             return this;

@@ -64,20 +64,23 @@ final class ComposeCluster implements AutoCloseable {
         environment = new HashMap<>(variables);
         environment.put("DOCKER_HOST", desktop.dockerHost());
         environment.put("KAPTAN_PORT", String.valueOf(port));
-        environment.put("KUBECONFIG", checkout.resolve("kaptan.kubeconfig").toString());
+        environment.put("KUBECONFIG", kubeconfig().toString());
     }
 
     /** Runs the first commands of the guide, and waits until the cluster accepts Pods. */
     void up() throws IOException {
         assertThat(docker("images", "-q", IMAGE)).isEmpty();
         compose("up", "--build", "-d", "--wait");
-        Files.writeString(
-                checkout.resolve("kaptan.kubeconfig"), compose("run", "--rm", "-T", "kubeconfig"));
+        Files.writeString(kubeconfig(), compose("run", "--rm", "-T", "kubeconfig"));
         Polling.await("a ready node and the default ServiceAccount", LONG)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() ->
                         kubectl("get", "nodes").output().contains(" Ready ")
                                 && kubectl("get", "serviceaccount", "default").exitCode() == 0);
+    }
+
+    Path kubeconfig() {
+        return checkout.resolve("kaptan.kubeconfig");
     }
 
     /** Returns the URL of the API server on this host. */

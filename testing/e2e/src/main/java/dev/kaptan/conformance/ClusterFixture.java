@@ -31,14 +31,21 @@ final class ClusterFixture {
 
     private final KubernetesClient client;
     private final String namespace;
+    private final @Nullable String hostName;
 
-    ClusterFixture(KubernetesClient client, String namespace) {
+    ClusterFixture(KubernetesClient client, String namespace, @Nullable String hostName) {
+        this.hostName = hostName;
         this.client = client;
         this.namespace = namespace;
     }
 
     KubernetesClient client() {
         return client;
+    }
+
+    /** Returns the name by which the API server reaches this host, or null if an address does. */
+    @Nullable String hostName() {
+        return hostName;
     }
 
     /** Returns the test's namespace, which is deleted after the test. */

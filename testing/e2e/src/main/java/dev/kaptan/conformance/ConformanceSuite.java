@@ -3,6 +3,8 @@ package dev.kaptan.conformance;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -72,7 +74,11 @@ public final class ConformanceSuite {
                     .flatMap(List::stream)
                     .toList();
 
+    private static final List<ConformanceScenario> WITH_FORMS =
+            Stream.concat(FormScenarios.scenarios().stream(), SCENARIOS.stream()).toList();
+
     private final KubernetesClient client;
+    private final @Nullable String hostName;
     private final String prefix;
     private final boolean controllers;
     private final AtomicInteger count = new AtomicInteger();
@@ -92,6 +98,18 @@ public final class ConformanceSuite {
      * @param controllers false for a standalone API server, where nothing creates ServiceAccounts
      */
     public ConformanceSuite(KubernetesClient client, String prefix, boolean controllers) {
+        this(client, prefix, controllers, null);
+    }
+
+    /**
+     * @param hostName see {@link ClusterFixture#hostName}
+     */
+    ConformanceSuite(
+            KubernetesClient client,
+            String prefix,
+            boolean controllers,
+            @Nullable String hostName) {
+        this.hostName = hostName;
         this.client = client;
         this.prefix = prefix;
         this.controllers = controllers;
@@ -112,6 +130,15 @@ public final class ConformanceSuite {
         return testNames(ConformanceScenario.Prerequisite.CONTAINERS);
     }
 
+    /** Returns the names of the tests for each {@link Form}, whose host may lack a registry. */
+    static List<String> formTestNames() {
+        return WITH_FORMS.stream()
+                .filter(scenario ->
+                        scenario.prerequisite() != ConformanceScenario.Prerequisite.REGISTRY)
+                .map(ConformanceScenario::name)
+                .toList();
+    }
+
     private static List<String> testNames(ConformanceScenario.Prerequisite needs) {
         return SCENARIOS.stream()
                 .filter(scenario -> scenario.prerequisite() == needs)
@@ -126,7 +153,7 @@ public final class ConformanceSuite {
      */
     public void run(String testName) throws Exception {
         ConformanceScenario scenario =
-                SCENARIOS.stream()
+                WITH_FORMS.stream()
                         .filter(each -> each.name().equals(testName))
                         .findFirst()
                         .orElseThrow(
@@ -141,7 +168,7 @@ public final class ConformanceSuite {
                                 .build())
                 .create();
         try {
-            var cluster = new ClusterFixture(client, namespace);
+            var cluster = new ClusterFixture(client, namespace, hostName);
             if (controllers) { // Pods are rejected until it exists
                 ClusterFixture.await(
                         "the default service account",

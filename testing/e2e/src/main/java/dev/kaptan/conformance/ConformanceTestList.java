@@ -25,7 +25,12 @@ final class ConformanceTestList {
      * @throws IllegalArgumentException if none or several match
      */
     static String testName(String fragment) {
-        var found = TEST_NAMES.stream().filter(each -> each.contains(fragment)).toList();
+        return oneOf(TEST_NAMES, fragment);
+    }
+
+    /** Like {@link #testName}, for other names. */
+    static String oneOf(List<String> names, String fragment) {
+        var found = names.stream().filter(each -> each.contains(fragment)).toList();
         if (found.size() != 1) {
             throw new IllegalArgumentException(
                     "\"%s\" must be part of one sentence of the list, is of %s"
@@ -36,20 +41,25 @@ final class ConformanceTestList {
 
     /** Returns the test names by area. */
     static Map<String, List<String>> areas() {
-        try (var file = ConformanceTestList.class.getResourceAsStream("list.tsv")) {
+        return rows("list.tsv").stream()
+                .collect(
+                        Collectors.groupingBy(
+                                List::getFirst,
+                                TreeMap::new,
+                                Collectors.mapping(row -> row.get(1), Collectors.toList())));
+    }
+
+    /** Reads a table on the class path, without its comments. */
+    static List<List<String>> rows(String name) {
+        try (var file = ConformanceTestList.class.getResourceAsStream(name)) {
             if (file == null) {
-                throw new FileNotFoundException("list.tsv is missing from the class path");
+                throw new FileNotFoundException(name + " is missing from the class path");
             }
             return new BufferedReader(new InputStreamReader(file, StandardCharsets.UTF_8))
                     .lines()
                     .filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split("\t"))
-                    .collect(
-                            Collectors.groupingBy(
-                                    columns -> columns[0],
-                                    TreeMap::new,
-                                    Collectors.mapping(
-                                            columns -> columns[1], Collectors.toList())));
+                    .map(line -> List.of(line.split("\t")))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

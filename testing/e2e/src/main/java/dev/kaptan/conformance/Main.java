@@ -38,10 +38,22 @@ public final class Main implements Callable<Integer> {
             description = "how many tests run beside each other; default: ${DEFAULT-VALUE}")
     private int parallelism = 1;
 
+    private final ExpectedGaps gaps = ExpectedGaps.read();
+
+    @Option(
+            names = "--form",
+            description =
+                    "the cluster is Kaptan on this host, as one of ${COMPLETION-CANDIDATES}: adds"
+                            + " the tests of a local cluster, and expects the form's gaps")
+    private @Nullable Form form;
+
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(new CommandLine(new Main()).execute(args));
+        System.exit(
+                new CommandLine(new Main())
+                        .setCaseInsensitiveEnumValuesAllowed(true)
+                        .execute(args));
     }
 
     @Override
@@ -53,27 +65,53 @@ public final class Main implements Callable<Integer> {
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
             String run = UUID.randomUUID().toString().substring(0, 8);
             var results =
-                    new ConformanceSuite(client, "conformance-" + run)
-                            .run(selectedTests(), parallelism, Main::printProgress);
+                    new ConformanceSuite(
+                                    client,
+                                    "conformance-" + run,
+                                    true,
+                                    form == null ? null : form.hostName())
+                            .run(selectedTests(), parallelism, this::printProgress).stream()
+                                    .map(this::judge)
+                                    .toList();
             System.out.print(ConformanceReport.of(results));
+            printGaps(results);
             return ConformanceReport.isSuccess(results) ? 0 : 1;
         }
     }
 
+    private ConformanceSuite.TestResult judge(ConformanceSuite.TestResult result) {
+        return form == null ? result : gaps.judge(form, result);
+    }
+
+    private void printGaps(List<ConformanceSuite.TestResult> judged) {
+        var known = form;
+        if (known != null) {
+            System.out.printf(
+                    "%d of those that passed have failed as gaps.tsv expects%n",
+                    judged.stream()
+                            .filter(each ->
+                                    each.passed() && gaps.of(known, each.testName()).isPresent())
+                            .count());
+        }
+    }
+
     /** Prints each result, so that a long run shows progress. */
-    private static void printProgress(ConformanceSuite.TestResult result) {
+    private void printProgress(ConformanceSuite.TestResult result) {
+        var judged = judge(result);
+        var failure = judged.passed() ? result.failure() : judged.failure();
         System.err.printf(
                 "%s %s%n%s",
-                result.passed() ? "passed" : "FAILED",
+                !judged.passed() ? "FAILED" : result.passed() ? "passed" : "known gap",
                 result.testName(),
-                result.passed() ? "" : "      " + result.failure() + "\n");
+                failure.isEmpty() ? "" : "      " + failure + "\n");
     }
 
     private List<String> selectedTests() {
         var ofArea = ConformanceTestList.areas().getOrDefault(area, List.of());
-        return ConformanceSuite.testNames().stream()
-                .filter(sentence -> area.isEmpty() || ofArea.contains(sentence))
-                .filter(sentence -> matches.stream().anyMatch(sentence::contains))
-                .toList();
+        return (form == null ? ConformanceSuite.testNames() : ConformanceSuite.formTestNames())
+                .stream()
+                        .filter(sentence -> area.isEmpty() || ofArea.contains(sentence))
+                        .filter(sentence -> matches.stream().anyMatch(sentence::contains))
+                        .toList();
     }
 }

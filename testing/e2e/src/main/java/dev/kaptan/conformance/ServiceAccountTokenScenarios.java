@@ -165,7 +165,7 @@ final class ServiceAccountTokenScenarios {
                         .withOauthToken(token)
                         .build();
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
-            var asAccount = new ClusterFixture(client, cluster.namespace());
+            var asAccount = new ClusterFixture(client, cluster.namespace(), cluster.hostName());
             JsonNode issuer = asAccount.get("/.well-known/openid-configuration").ok();
             Expect.same(part(token, 1).path("iss"), issuer.path("issuer"), "the issuer");
             String keys = URI.create(issuer.path("jwks_uri").asString()).getPath();

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
@@ -50,9 +51,11 @@ final class WebhookServer implements AutoCloseable {
     private static final int HTTPS = 443;
 
     private final HttpsServer server;
+    private final String host;
     private final String authorities;
 
-    private WebhookServer(HttpsServer server, String authorities) {
+    private WebhookServer(HttpsServer server, String host, String authorities) {
+        this.host = host;
         this.server = server;
         this.authorities = authorities;
     }
@@ -60,7 +63,9 @@ final class WebhookServer implements AutoCloseable {
     static WebhookServer start(ClusterFixture cluster) throws Exception {
         InetAddress address = ownAddress(cluster.client().getMasterUrl());
         KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-        X509Certificate certificate = certificate(address, keys);
+        String host = Objects.requireNonNullElse(cluster.hostName(), address.getHostAddress());
+        int type = cluster.hostName() == null ? GeneralName.iPAddress : GeneralName.dNSName;
+        X509Certificate certificate = certificate(new GeneralName(type, host), keys);
         var server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls(keys, certificate)));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -69,7 +74,8 @@ final class WebhookServer implements AutoCloseable {
                 "-----BEGIN CERTIFICATE-----\n"
                         + Base64.getMimeEncoder().encodeToString(certificate.getEncoded())
                         + "\n-----END CERTIFICATE-----\n";
-        return new WebhookServer(server, Base64.getEncoder().encodeToString(pem.getBytes(UTF_8)));
+        return new WebhookServer(
+                server, host, Base64.getEncoder().encodeToString(pem.getBytes(UTF_8)));
     }
 
     private static InetAddress ownAddress(URL api) throws IOException {
@@ -79,10 +85,10 @@ final class WebhookServer implements AutoCloseable {
         }
     }
 
-    private static X509Certificate certificate(InetAddress address, KeyPair keys)
+    private static X509Certificate certificate(GeneralName names, KeyPair keys)
             throws GeneralSecurityException, OperatorCreationException, IOException {
         var name = new X500Name("CN=conformance-callbacks");
-        var names = new GeneralName(GeneralName.iPAddress, address.getHostAddress());
+
         var builder =
                 new JcaX509v3CertificateBuilder(
                         name,
@@ -149,10 +155,12 @@ final class WebhookServer implements AutoCloseable {
     }
 
     private String url(String path) {
-        InetSocketAddress address = server.getAddress();
-        String host = address.getAddress().getHostAddress();
+
         return "https://%s:%d%s"
-                .formatted(host.contains(":") ? "[" + host + "]" : host, address.getPort(), path);
+                .formatted(
+                        host.contains(":") ? "[" + host + "]" : host,
+                        server.getAddress().getPort(),
+                        path);
     }
 
     @Override

@@ -1,0 +1,73 @@
+package dev.kaptan.conformance;
+
+import dev.kaptan.conformance.ConformanceSuite.TestResult;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The tests that a {@link Form} is expected to fail, from {@code gaps.tsv}. */
+record ExpectedGaps(List<Gap> gaps) {
+
+    record Gap(List<Form> forms, String testName, String reason) {}
+
+    static ExpectedGaps read() {
+        return parse(ConformanceTestList.rows("gaps.tsv"));
+    }
+
+    /**
+     * @param rows each has forms, a part of one test's name, and a reason
+     * @throws IllegalArgumentException if a form or a test is unknown
+     */
+    static ExpectedGaps parse(List<List<String>> rows) {
+        var gaps = new ArrayList<Gap>();
+        for (var row : rows) {
+            var forms =
+                    Stream.of(row.getFirst().toUpperCase(Locale.ROOT).split(","))
+                            .map(Form::valueOf)
+                            .toList();
+            var name = ConformanceTestList.oneOf(ConformanceSuite.formTestNames(), row.get(1));
+            gaps.add(new Gap(forms, name, row.get(2)));
+        }
+        return new ExpectedGaps(gaps);
+    }
+
+    Optional<Gap> of(Form form, String testName) {
+        return gaps.stream()
+                .filter(gap -> gap.forms().contains(form) && gap.testName().equals(testName))
+                .findFirst();
+    }
+
+    /**
+     * Returns the result with an expected failure as a pass, and an unexpected pass as a failure.
+     */
+    TestResult judge(Form form, TestResult result) {
+        return of(form, result.testName())
+                .map(gap ->
+                        new TestResult(
+                                result.testName(),
+                                result.passed()
+                                        ? "it has passed, but gaps.tsv says: " + gap.reason()
+                                        : ""))
+                .orElse(result);
+    }
+
+    /** Returns the table in {@code docs/reference/platforms.md}. */
+    String markdown() {
+        return gaps.stream()
+                .map(gap ->
+                        "| %s | %s | %s |\n"
+                                .formatted(
+                                        gap.testName(),
+                                        gap.forms().stream()
+                                                .map(Form::title)
+                                                .collect(Collectors.joining(", ")),
+                                        gap.reason()))
+                .collect(
+                        Collectors.joining(
+                                "", "| Test | Fails for | Reason |\n|---|---|---|\n", ""));
+    }
+}
