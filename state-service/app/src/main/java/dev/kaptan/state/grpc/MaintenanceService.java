@@ -124,7 +124,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     var call =
                             new SnapshotStreamer(
                                     (ServerCallStreamObserver<SnapshotResponse>) client);
-                    calls.executor().execute(() -> call.stream(store.local()));
+                    calls.executor().execute(() -> call.stream(store.local(), request));
                 });
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.state.grpc;
 
+import dev.kaptan.etcd.api.SnapshotRequest;
+import dev.kaptan.etcd.api.ResponseHeader;
 import com.google.protobuf.UnsafeByteOperations;
 
 import dev.kaptan.etcd.api.SnapshotResponse;
@@ -38,9 +40,13 @@ final class SnapshotStreamer {
     }
 
     /** Blocks until the whole backup is sent or the client disconnects. */
-    void stream(MvccStore store) {
+    void stream(MvccStore store, SnapshotRequest request) {
         var snapshot = StoreSnapshot.of(store);
         try {
+            if (request.getAnnounceRevision()) {
+                var header = ResponseHeader.newBuilder().setRevision(snapshot.revision());
+                client.onNext(SnapshotResponse.newBuilder().setHeader(header).build());
+            }
             long bytes = BackupFile.size(snapshot);
             var out = new BufferedOutputStream(new ChunkOutputStream(bytes), CHUNK_BYTES);
             BackupFile.write(snapshot, out);

@@ -39,7 +39,7 @@ public final class StoreBackup implements AutoCloseable {
         try {
             chunks =
                     MaintenanceGrpc.newBlockingStub(member)
-                            .snapshot(SnapshotRequest.getDefaultInstance());
+                            .snapshot(SnapshotRequest.newBuilder().setAnnounceRevision(true).build());
         } finally {
             call.detach(previous);
         }

@@ -98,6 +98,20 @@ class StoreBackupTest {
     }
 
     @Test
+    void onlyAClientThatAsksGetsTheRevisionBeforeTheData() {
+        put(1);
+        var maintenance = MaintenanceGrpc.newBlockingStub(node.channel());
+        var announcing = SnapshotRequest.newBuilder().setAnnounceRevision(true).build();
+
+        var first = maintenance.snapshot(announcing).next();
+
+        assertThat(first.getHeader().getRevision()).isEqualTo(2);
+        assertThat(first.getBlob()).isEmpty();
+        assertThat(maintenance.snapshot(SnapshotRequest.getDefaultInstance()).next().getBlob())
+                .isNotEmpty();
+    }
+
+    @Test
     void aStoppedMemberYieldsTheSameBackup() throws Exception {
         put(1);
         put(2);
