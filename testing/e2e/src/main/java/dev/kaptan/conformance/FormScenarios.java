@@ -27,21 +27,21 @@ final class FormScenarios {
 
     private static final String WEB =
             """
-            {terminationGracePeriodSeconds: 0, containers: [{name: main, image: 'kaptan.dev/hello:1',
+            {terminationGracePeriodSeconds: 0, %s containers: [{name: main, image: 'kaptan.dev/hello:1',
               ports: [{containerPort: 80, %s}]}]}
             """;
 
-    /** Serves its own programs as the image {@code app}. */
+    /** Serves its own programs as the image {@code app}. Only a suffix gives a file its type. */
     private static final String REGISTRY =
             """
             mkdir -p /www/v2/app/blobs /www/v2/app/manifests && cd /www/v2/app
-            add() { sum=sha256:$(sha256sum <$1 | cut -c-64); cp $1 blobs/$sum; cp $1 manifests/$sum; }
+            add() { sum=sha256:$(sha256sum <$1 | cut -c-64); cp $1 blobs/$sum; }
             part() { add $1; echo "{\\"mediaType\\":\\"application/vnd.oci.image.$2\\",\\"digest\\":\\"$sum\\",\\"size\\":$(wc -c <$1)}"; }
             tar -cf layer -C / $(cd / && ls -d bin lib* 2>/dev/null) && add layer
             echo "{\\"architecture\\":\\"%s\\",\\"os\\":\\"linux\\",\\"config\\":{\\"Env\\":[\\"FROM=%s\\"]},\\"rootfs\\":{\\"type\\":\\"layers\\",\\"diff_ids\\":[\\"$sum\\"]}}" >config
             echo "{\\"schemaVersion\\":2,\\"config\\":$(part config config.v1+json),\\"layers\\":[$(part layer layer.v1.tar)]}" >manifests/1.oci
-            add manifests/1.oci
-            echo .oci:application/vnd.oci.image.manifest.v1+json >/httpd.conf
+            add manifests/1.oci && mkdir manifests/$sum && cp manifests/1.oci manifests/$sum/
+            (echo I:1.oci; echo .oci:application/vnd.oci.image.manifest.v1+json) >/httpd.conf
             exec httpd -f -c /httpd.conf -h /www
             """;
 
@@ -82,9 +82,8 @@ final class FormScenarios {
         return new ConformanceScenario("Local cluster: " + sentence, body).isolated();
     }
 
-    private static String web(ClusterFixture cluster, String portFields)
-            throws InterruptedException {
-        return PodTraffic.start(cluster, "web", "web", WEB.formatted(portFields));
+    private static String web(ClusterFixture cluster) throws InterruptedException {
+        return PodTraffic.start(cluster, "web", "web", WEB.formatted("", ""));
     }
 
     private static JsonNode expose(ClusterFixture cluster, String type, int port) {
@@ -101,7 +100,7 @@ final class FormScenarios {
     /** Sends no request by the default route, which would take it to another host. */
     private static void podAddress(ClusterFixture cluster)
             throws InterruptedException, IOException {
-        var address = web(cluster, "");
+        var address = web(cluster);
         var pod = new BigInteger(1, InetAddress.getByName(address).getAddress());
         boolean attached =
                 NetworkInterface.networkInterfaces()
@@ -116,23 +115,25 @@ final class FormScenarios {
     }
 
     private static void hostPort(ClusterFixture cluster) throws InterruptedException {
-        web(cluster, "hostPort: 18231");
+        // Further nodes may have networks of their own.
+        var node = "nodeName: '%s',".formatted(ClusterNodes.schedulable(cluster).getFirst());
+        PodTraffic.start(cluster, "web", "web", WEB.formatted(node, "hostPort: 18231"));
         expectPage("127.0.0.1", 18231);
     }
 
     private static void nodePort(ClusterFixture cluster) throws InterruptedException {
-        web(cluster, "");
+        web(cluster);
         expectPage("127.0.0.1", nodePortOf(expose(cluster, "NodePort", 80)));
     }
 
     private static void loadBalancer(ClusterFixture cluster) throws InterruptedException {
-        web(cluster, "");
+        web(cluster);
         expose(cluster, "LoadBalancer", 831);
         expectPageAtStatus(cluster, cluster.core("services/web"), 831);
     }
 
     private static void ingress(ClusterFixture cluster) throws InterruptedException {
-        web(cluster, "");
+        web(cluster);
         expose(cluster, "ClusterIP", 80);
         var ingresses = cluster.of("networking.k8s.io/v1", "ingresses");
         cluster.create(
