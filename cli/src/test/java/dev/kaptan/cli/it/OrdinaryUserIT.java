@@ -124,6 +124,12 @@ class OrdinaryUserIT {
                 """);
         host.await("curl -sSkL -m 3 shop.localhost:8080", "user 1234");
         host.await("kubectl get ingress shop", "8080, 8443");
+        host.shell(
+                "kubectl create deployment fixed --image kaptan.dev/hello:1 --port 80"
+                        + " --dry-run=client -o json | jq"
+                        + " '.spec.template.spec.containers[0].ports[0].hostPort = 8081' | kubectl"
+                        + " create -f -");
+        host.await("kubectl events", "host ports work only inside the cluster");
 
         run("registry", scratch.toString(), "httpd -c /host/httpd.conf -h /host/web");
         host.shell("kubectl expose pod registry --port 80 --type NodePort");

@@ -163,7 +163,9 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
 
     List<PortForward> forwardsOf(Service service) {
         var forwards = new ArrayList<>(balancerPortsOf(service));
-        balancerPortsOf(service).forEach(each -> forwards.add(each.at(PortForward.LOCALHOST)));
+        // Of the ports 80 and 8080, the one that is not moved gets 8080.
+        forwards.sort(Comparator.comparing(each -> each.hostPort() != each.servicePort()));
+        forwards.addAll(forwards.stream().map(each -> each.at(PortForward.LOCALHOST)).toList());
         if (ownAddresses || !isLoadBalancerOf(service)) {
             forwards.addAll(forwards(service, ServicePort::getNodePort));
         }

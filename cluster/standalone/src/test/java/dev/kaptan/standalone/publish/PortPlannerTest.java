@@ -179,6 +179,14 @@ class PortPlannerTest {
     }
 
     @Test
+    void aMovedPortNeverHidesAnotherOfItsService() {
+        var both = service(1, "LoadBalancer", port("TCP", 80, null), port("TCP", 8080, null));
+
+        assertThat(granted(withoutRoot.plan(List.of(both), Set.of())))
+                .containsExactly("127.96.0.1:8080/TCP 10.96.0.1:8080", "8080/TCP 10.96.0.1:8080");
+    }
+
+    @Test
     void ingressesTakeLocalhostOnlyFromAServiceThatHasAnotherAddress() {
         var ingresses = service(2, "LoadBalancer", port("TCP", 80, null));
         ingresses.getMetadata().setNamespace(IngressController.SERVICE.namespace());

@@ -92,7 +92,7 @@ final class AtomicWriter {
         setMode(path, file.mode());
         if (file.owner() != null) {
             int owner = Math.toIntExact(file.owner());
-            PodFileOwnership.change(path, "unix:uid", owner);
+            PodFileOwnership.change(path, "uid", owner);
         }
     }
 

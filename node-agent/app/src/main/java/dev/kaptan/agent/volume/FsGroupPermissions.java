@@ -3,7 +3,6 @@ package dev.kaptan.agent.volume;
 import dev.kaptan.agent.tree.FileStat;
 import dev.kaptan.agent.tree.TreeWalk;
 import dev.kaptan.linux.NativeFileDescriptor;
-import dev.kaptan.linux.UserNamespace;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -50,7 +49,7 @@ record FsGroupPermissions(int gid) {
     }
 
     private void grantWrite(Path path) throws IOException {
-        Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+        PodFileOwnership.set(path, "gid", gid);
         addBits(path, READ_WRITE);
     }
 
@@ -58,7 +57,7 @@ record FsGroupPermissions(int gid) {
      * Grants the group write access to a tree, without following symlinks. Slow for large trees.
      */
     void grantWriteRecursively(Path root) throws IOException {
-        UserNamespace.requireId("gid", gid);
+
         try (var walk = new TreeWalk()) {
             grantAndEnter(root, walk);
             while (walk.depth() > 0) {
@@ -93,7 +92,7 @@ record FsGroupPermissions(int gid) {
     }
 
     private void grantInPod(Path path, int bits) throws IOException {
-        PodFileOwnership.change(path, "unix:gid", gid);
+        PodFileOwnership.change(path, "gid", gid);
         addBits(path, bits);
     }
 

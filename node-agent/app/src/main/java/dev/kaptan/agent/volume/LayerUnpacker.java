@@ -200,8 +200,8 @@ final class LayerUnpacker {
 
     private void applyMetadata(TarEntry entry, Path target) throws IOException {
         if (asRoot) {
-            Files.setAttribute(target, "unix:uid", entry.uid(), LinkOption.NOFOLLOW_LINKS);
-            Files.setAttribute(target, "unix:gid", entry.gid(), LinkOption.NOFOLLOW_LINKS);
+            PodFileOwnership.set(target, "uid", entry.uid());
+            PodFileOwnership.set(target, "gid", entry.gid());
         }
         if (entry.kind() == TarEntry.Kind.SYMBOLIC_LINK) {
             return;

@@ -18,14 +18,14 @@ final class PodFileOwnership {
      * instead. Only the containers that mount it can reach it, because the Pods' directory is
      * private.
      *
-     * @param attribute {@code unix:uid} or {@code unix:gid}
+     * @param type {@code uid} or {@code gid}
      */
-    static void change(Path path, String attribute, int id) throws IOException {
+    static void change(Path path, String type, int id) throws IOException {
         try {
-            Files.setAttribute(path, attribute, id, LinkOption.NOFOLLOW_LINKS);
+            set(path, type, id);
         } catch (FileSystemException denied) {
             if (Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0)) {
-                UserNamespace.requireId(attribute.substring("unix:".length()), id);
+
                 throw denied;
             }
             if (!Files.isSymbolicLink(path)) {
@@ -34,6 +34,16 @@ final class PodFileOwnership {
                 Files.setAttribute(
                         path, "unix:mode", mode & 07777 | (Files.isDirectory(path) ? 0055 : 0044));
             }
+        }
+    }
+
+    /** Like {@link #change}, without a fallback. The error names an ID that this node lacks. */
+    static void set(Path path, String type, int id) throws IOException {
+        try {
+            Files.setAttribute(path, "unix:" + type, id, LinkOption.NOFOLLOW_LINKS);
+        } catch (FileSystemException e) {
+            UserNamespace.requireId(type, Integer.toUnsignedLong(id));
+            throw e;
         }
     }
 }

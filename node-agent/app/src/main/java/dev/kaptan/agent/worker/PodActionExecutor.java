@@ -11,6 +11,7 @@ import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.volume.VolumeException;
+import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Sandbox;
@@ -234,7 +235,16 @@ public final class PodActionExecutor {
 
     private void createSandbox(Pod pod, int attempt) {
         try {
-            runtime.runSandbox(cgroups.create(pod, sandboxes.of(pod, attempt)));
+            var spec = sandboxes.of(pod, attempt);
+            runtime.runSandbox(cgroups.create(pod, spec));
+            if (!spec.hostPorts().isEmpty() && Rootless.isEntered()) {
+                events.warning(
+                        pod,
+                        null,
+                        "PortNotPublished",
+                        "Without root, host ports work only inside the cluster: use a Service of"
+                                + " type NodePort or LoadBalancer");
+            }
         } catch (ContainerRuntimeException | PodConfigException failure) {
             events.warning(
                     pod,

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.network.http.IncomingRequest;
 
+import io.netty.handler.codec.http.HttpScheme;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.URLEncoder;
@@ -56,6 +58,11 @@ record NginxVariables(
         return lookUp(name).apply(this);
     }
 
+    private String serverPort() {
+        int port = (request.secure() ? HttpScheme.HTTPS : HttpScheme.HTTP).port();
+        return Integer.toString(request.reachablePort(port, port));
+    }
+
     static boolean isGroup(String name) {
         return name.length() == 1 && name.charAt(0) >= '1' && name.charAt(0) <= '9';
     }
@@ -71,8 +78,7 @@ record NginxVariables(
             case "best_http_host" -> of -> of.header("host");
             case "scheme", "pass_access_scheme" -> of -> scheme(of.request);
             case "https" -> of -> of.request.secure() ? "on" : "";
-            case "server_port", "pass_server_port", "pass_port" ->
-                    of -> of.request.secure() ? "443" : "80";
+            case "server_port", "pass_server_port", "pass_port" -> NginxVariables::serverPort;
             case "request_method" -> of -> of.request.method();
             case "request_uri" -> of -> of.request.target();
             case "escaped_request_uri" -> of -> URLEncoder.encode(of.request.target(), UTF_8);

@@ -1,9 +1,9 @@
 package dev.kaptan.state.grpc;
 
-import dev.kaptan.etcd.api.SnapshotRequest;
-import dev.kaptan.etcd.api.ResponseHeader;
 import com.google.protobuf.UnsafeByteOperations;
 
+import dev.kaptan.etcd.api.ResponseHeader;
+import dev.kaptan.etcd.api.SnapshotRequest;
 import dev.kaptan.etcd.api.SnapshotResponse;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.MvccStore;

@@ -39,7 +39,8 @@ public final class StoreBackup implements AutoCloseable {
         try {
             chunks =
                     MaintenanceGrpc.newBlockingStub(member)
-                            .snapshot(SnapshotRequest.newBuilder().setAnnounceRevision(true).build());
+                            .snapshot(
+                                    SnapshotRequest.newBuilder().setAnnounceRevision(true).build());
         } finally {
             call.detach(previous);
         }
