@@ -21,8 +21,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +37,6 @@ import java.util.stream.Collectors;
  * that because it is the cluster's only process on the host's network.
  */
 final class RootlessNetwork implements AutoCloseable {
-    private static final Path LOWEST_PORT =
-            Path.of("/proc/sys/net/ipv4/ip_unprivileged_port_start");
 
     /** A bridge without ports, which only carries {@link Rootless#HOST_ADDRESS}. */
     private static final String HOST_DEVICE = "kaptan-host";
@@ -57,8 +53,7 @@ final class RootlessNetwork implements AutoCloseable {
     private final Uplink uplink;
     private final Consumer<String> log;
 
-    /** The main thread is on the host's network, whereas a virtual thread may be on either. */
-    private final SocketTable hostSockets = new SocketTable(Path.of("/proc/self/net"));
+    private final SocketTable hostSockets = Uplink.hostSockets();
 
     private final NamespaceSockets host;
     private final PortRelay api;
@@ -131,8 +126,7 @@ final class RootlessNetwork implements AutoCloseable {
     }
 
     private void followHost() throws IOException {
-        Rootless.HostFact.LOWEST_PORT.record(
-                Files.exists(LOWEST_PORT) ? Files.readAllLines(LOWEST_PORT).getFirst() : "1024");
+        Uplink.recordLowestPort();
         importPorts();
         RootlessFiles.syncRunDirectory();
     }

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.platform.rootless;
 
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.Rootless.HostFact;
+import dev.kaptan.linux.SocketTable;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,18 @@ public record Uplink(Path fetched, Path pidFile) {
                 ? "you may not open /dev/net/tun: sudo chmod 666 /dev/net/tun"
                 : "/dev/net/tun is missing: sudo modprobe tun, or start the container with --device"
                         + " /dev/net/tun";
+    }
+
+    /** Records what the cluster cannot find out from its own network. Call it on the host's. */
+    public static void recordLowestPort() throws IOException {
+        var lowest = Path.of("/proc/sys/net/ipv4/ip_unprivileged_port_start");
+        HostFact.LOWEST_PORT.record(
+                Files.exists(lowest) ? Files.readAllLines(lowest).getFirst() : "1024");
+    }
+
+    /** Returns the sockets of the main thread's network. A virtual thread may be on either. */
+    public static SocketTable hostSockets() {
+        return new SocketTable(Path.of("/proc/self/net"));
     }
 
     /** Ends pasta. Idempotent. */
