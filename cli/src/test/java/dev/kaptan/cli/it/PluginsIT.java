@@ -8,6 +8,7 @@ import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /** Tests that {@code kaptan up} loads a plugin from a jar, and switches components by name. */
+@Tag("nightly")
 class PluginsIT {
 
     @TempDir Path plugins;

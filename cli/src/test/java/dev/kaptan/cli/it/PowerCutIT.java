@@ -2,6 +2,7 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 @EnabledIf(
         value = "dev.kaptan.cli.it.LoopFileSystem#isSupported",
         disabledReason = "needs root and loop devices")
+@Tag("nightly")
 class PowerCutIT {
 
     @Test
