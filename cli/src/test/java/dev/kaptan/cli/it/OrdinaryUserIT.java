@@ -155,7 +155,17 @@ class OrdinaryUserIT {
                 var _ = serve("8443")) {
             host.shell("./kaptan up; ./kaptan restart");
             awaitEvent("ingress/shop", "Port 8443 is not published");
+            host.shell("./kaptan down --keep-pods");
+            try (var _ = serve("8080")) {
+                host.shell("./kaptan up");
+                awaitEvent("ingress/shop", "No port is published");
+            }
         }
+        host.await("curl -sSkL -m 3 shop.localhost:8080", "user 1234");
+        host.await(
+                "kubectl get service -n kube-system kaptan-ingress -o"
+                        + " jsonpath='[{.status.conditions}]'",
+                "[]");
     }
 
     private static ExternalCommand.BackgroundProcess awaiting(
@@ -166,7 +176,7 @@ class OrdinaryUserIT {
 
     private ExternalCommand.BackgroundProcess serve(String port) {
         return host.asRoot()
-                .startShell("exec busybox httpd -f -h %s/web -p %s".formatted(scratch, port));
+                .startShell("exec busybox httpd -f -v -h %s/web -p %s".formatted(scratch, port));
     }
 
     @ParameterizedTest
@@ -176,11 +186,12 @@ class OrdinaryUserIT {
             host.useCurrentPasta();
         }
         host.asRoot().shell("ip address flush dev lan");
-        try (var _ = serve("5432");
+        try (var server = serve("5432");
                 var _ = host.neighbor().startShell(UDP_ECHO)) {
             startWithWebServer("--nodes 2");
             host.await(FROM_POD.formatted("host.kaptan.internal:5432"), "reached");
 
+            awaiting(server, "127.0.78.2"); // a server may trust 127.0.0.1
             for (var address : new String[] {"192.168.77.1", "192.168.77.3"}) {
                 host.asRoot()
                         .shell(
@@ -189,6 +200,7 @@ class OrdinaryUserIT {
                 host.await(FROM_POD.formatted(RestrictedHost.NEIGHBOR), "reached");
                 host.await(FROM_POD.formatted("host.kaptan.internal:5432"), "reached");
             }
+            assertThat(server.output()).contains("192.168.77.").doesNotContain("127.0.0.1");
 
             assertThat(host.asRoot().shell(UDP_FROM_POD.formatted(RestrictedHost.NEIGHBOR)))
                     .isEqualTo("30000\n");

@@ -21,6 +21,8 @@ import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressPortStatus;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,10 @@ public final class IngressController implements ControlLoop {
     private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
 
     public static final ObjectKey SERVICE = new ObjectKey("kube-system", "kaptan-ingress");
+
+    /** The condition of a Service whose load balancer cannot serve its ports (KEP-1435). */
+    public static final String PORTS_ERROR = "LoadBalancerPortsError";
+
     private static final ObjectKey CLASS_KEY = new ObjectKey(null, CLASS);
 
     private final ManagerContext context;
@@ -178,6 +184,9 @@ public final class IngressController implements ControlLoop {
             var addresses = addresses();
             writeStatus(ingress, addresses);
             published.put(key, addresses);
+            if (lacksAllPorts(services.store().get(SERVICE))) {
+                warnOfPorts(ingress, "No port is");
+            }
         } else {
             if (statusAddresses(ingress).equals(published.get(key))) {
                 writeStatus(ingress, List.of());
@@ -207,17 +216,27 @@ public final class IngressController implements ControlLoop {
     private void reportPorts(Ingress ingress, List<IngressPortStatus> ports) {
         for (var port : ports) {
             if (port.getError() != null) {
-                context.events()
-                        .warning(
-                                ingress,
-                                "PortNotPublished",
-                                "Port %d is not published on the host: kubectl events -n %s --for service/%s says why"
-                                        .formatted(
-                                                port.getPort(),
-                                                SERVICE.namespace(),
-                                                SERVICE.name()));
+                warnOfPorts(ingress, "Port %d is not".formatted(port.getPort()));
             }
         }
+    }
+
+    private static boolean lacksAllPorts(@Nullable Service service) {
+        return service != null
+                && service.getStatus() != null
+                && service.getStatus().getConditions().stream()
+                        .anyMatch(each ->
+                                PORTS_ERROR.equals(each.getType())
+                                        && "True".equals(each.getStatus()));
+    }
+
+    private void warnOfPorts(Ingress ingress, String subject) {
+        context.events()
+                .warning(
+                        ingress,
+                        "PortNotPublished",
+                        "%s published on the host: kubectl events -n %s --for service/%s says why"
+                                .formatted(subject, SERVICE.namespace(), SERVICE.name()));
     }
 
     private List<IngressLoadBalancerIngress> addresses() {

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Decides which Service gets which port of the host. Pure.
@@ -69,15 +69,15 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
                                         .thenComparing(claim -> nameOf(claim.service())))
                         .toList();
         var ofProxies = localhostPortsOfProxies(ordered);
-        var onLocalhost = new HashMap<String, String>();
-        var onOwnAddresses = new HashMap<String, String>();
+        var onLocalhost = new HashMap<String, Claim>();
+        var onOwnAddresses = new HashMap<String, Claim>();
         var claims = new ArrayList<Claim>();
         for (var claim : ordered) {
             var owners = claim.forward().isOnLocalhost() ? onLocalhost : onOwnAddresses;
             var proxy = ofProxies.get(claim.forward().listener());
             var refusal = proxy != null && yields(claim) ? usedBy(proxy) : refusal(claim, owners);
             if (refusal == null) {
-                owners.put(claim.forward().listener(), nameOf(claim.service()));
+                owners.put(claim.forward().listener(), claim);
             }
             claims.add(new Claim(claim.service(), claim.forward(), refusal));
         }
@@ -123,10 +123,10 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
                                 claim.forward().protocol(), claim.forward().servicePort()));
     }
 
-    private static @Nullable String refusal(Claim claim, Map<String, String> owners) {
+    private static @Nullable String refusal(Claim claim, Map<String, Claim> owners) {
         var owner = owners.get(claim.forward().listener());
         if (owner != null) {
-            return usedBy(owner);
+            return usedBy(nameOf(owner.service()));
         }
         if (claim.forward().protocol().equals("SCTP")) {
             return "only TCP and UDP are supported";
@@ -134,7 +134,16 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
         if (IpAddress.isIpv6(claim.forward().clusterIp())) {
             return "the Service has no IPv4 cluster IP";
         }
-        if (Collections.frequency(owners.values(), nameOf(claim.service())) == MAX_PER_SERVICE) {
+        // A port and its node port count as one.
+        long ports =
+                Stream.concat(owners.values().stream(), Stream.of(claim))
+                        .filter(each ->
+                                ObjectKey.of(each.service()).equals(ObjectKey.of(claim.service())))
+                        .map(each ->
+                                List.of(each.forward().protocol(), each.forward().servicePort()))
+                        .distinct()
+                        .count();
+        if (ports > MAX_PER_SERVICE) {
             return "a Service can publish at most " + MAX_PER_SERVICE + " ports";
         }
         return owners.size() == MAX_TOTAL

@@ -7,6 +7,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.Rootless;
@@ -18,12 +19,15 @@ import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.PortStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -32,7 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,6 +54,7 @@ public final class PortPublisher implements AutoCloseable {
 
     private static final String COMPONENT = "port-publisher";
     private static final String ALL = "services";
+    private static final String NOT_PUBLISHED = "PortNotPublished";
 
     /** Retries ports that were in use, and replaces forwarders that someone has removed. */
     private static final Duration RESYNC = Duration.ofSeconds(20);
@@ -226,42 +233,56 @@ public final class PortPublisher implements AutoCloseable {
     private void warn(Service service, PortForward forward, @Nullable String problem) {
         events.warning(
                 service,
-                "PortNotPublished",
+                NOT_PUBLISHED,
                 "Port %s is not published on the host: %s".formatted(forward.listener(), problem));
     }
 
     /** Returns whether the status is now correct. */
     private boolean writeStatus(Service service, Set<PortForward> published) {
-        var current = service.getStatus().getLoadBalancer().getIngress();
+        var status = new ServiceStatusBuilder(service.getStatus());
         if (!planner.isLoadBalancerOf(service)) {
-            return true; // the API server clears the status when the type changes
-        }
-        if (PortPlanner.hasAddressOfAnother(service, ownRange)) {
+            // The API server clears the address when the type changes.
+            status.removeMatchingFromConditions(PortPublisher::isOwn);
+        } else if (PortPlanner.hasAddressOfAnother(service, ownRange)) {
             events.warning(
                     service,
                     "OtherLoadBalancer",
                     "Another controller has assigned an address, so Kaptan leaves this Service's"
                             + " status to it. Turn the built-in load balancer off with --disable"
                             + " servicelb");
-            return true;
+        } else {
+            var ingress = ingress(planner.balancerPortsOf(service), published);
+            status.withNewLoadBalancer().withIngress(ingress).endLoadBalancer();
+            if (!ingress.isEmpty()) {
+                status.removeMatchingFromConditions(PortPublisher::isOwn);
+            } else if (!status.hasMatchingCondition(PortPublisher::isOwn)) {
+                status.addToConditions(noPortIsPublished());
+            }
         }
-        var desired = ingress(planner.balancerPortsOf(service), published);
-        if (desired.equals(current)) {
+        if (status.build().equals(service.getStatus())) {
             return true;
         }
         try {
-            var update =
-                    new ServiceBuilder(service)
-                            .editStatus()
-                            .withNewLoadBalancer()
-                            .withIngress(desired)
-                            .endLoadBalancer()
-                            .endStatus();
-            client.resource(update.build()).updateStatus();
+            client.resource(new ServiceBuilder(service).withStatus(status.build()).build())
+                    .updateStatus();
             return true;
         } catch (KubernetesClientException conflictOrOutage) {
             return false;
         }
+    }
+
+    private static Condition noPortIsPublished() {
+        return new ConditionBuilder()
+                .withType(IngressController.PORTS_ERROR)
+                .withStatus("True")
+                .withReason(NOT_PUBLISHED)
+                .withMessage("No port is published on the host")
+                .withLastTransitionTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
+                .build();
+    }
+
+    private static boolean isOwn(ConditionBuilder condition) {
+        return NOT_PUBLISHED.equals(condition.getReason());
     }
 
     /** The mode {@code Proxy} keeps the service proxy from routing the address (KEP-1860). */
@@ -276,7 +297,7 @@ public final class PortPublisher implements AutoCloseable {
                                 new PortStatus(
                                         published.contains(each)
                                                 ? null
-                                                : "kaptan.dev/PortNotPublished",
+                                                : "kaptan.dev/" + NOT_PUBLISHED,
                                         each.hostPort(),
                                         each.protocol()))
                         .toList();

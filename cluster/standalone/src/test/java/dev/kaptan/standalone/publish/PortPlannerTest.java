@@ -133,6 +133,19 @@ class PortPlannerTest {
     }
 
     @Test
+    void aPortAndItsNodePortCountAsOne() {
+        var ports =
+                IntStream.rangeClosed(1, PortPlanner.MAX_PER_SERVICE + 1)
+                        .mapToObj(number -> port("TCP", 2000 + number, 30_000 + number))
+                        .toArray(ServicePort[]::new);
+
+        assertThat(withoutRoot.plan(List.of(service(1, "LoadBalancer", ports)), Set.of()))
+                .filteredOn(claim -> claim.refusal() != null)
+                .extracting(claim -> claim.forward().servicePort())
+                .containsExactly(2021, 2021, 2021);
+    }
+
+    @Test
     void sctpIsRefusedWithAReason() {
         assertThat(planner.plan(List.of(service(1, "NodePort", port("SCTP", 9, 30009))), Set.of()))
                 .extracting(PortPlanner.Claim::refusal)
