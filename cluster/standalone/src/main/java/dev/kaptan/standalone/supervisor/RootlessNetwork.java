@@ -41,7 +41,6 @@ final class RootlessNetwork implements AutoCloseable {
     /** A bridge without ports, which only carries {@link Rootless#HOST_ADDRESS}. */
     private static final String HOST_DEVICE = "kaptan-host";
 
-    private static final String HOST_RANGE = "192.168.255.252/30";
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(2);
     private static final int SYNCS_PER_UPLINK_RETRY = 5;
 
@@ -72,14 +71,25 @@ final class RootlessNetwork implements AutoCloseable {
         this.log = log;
         host = NamespaceSockets.ofThisThread();
         var cluster = NamespaceSockets.of(Rootless.NETWORK);
-        var _ =
-                cluster.call(() ->
-                        BridgeDevice.create(HOST_DEVICE, List.of(IpPrefix.parseIpv4(HOST_RANGE))));
+        if (!cluster.call(RootlessNetwork::ensureHostDevice)) {
+            log.accept(
+                    "failed to create "
+                            + HOST_DEVICE
+                            + ", so Pods cannot reach the host's servers");
+        }
         api = new PortRelay(host, cluster, budgetByUser());
         services = new PortRelay(host, cluster, budgetByUser());
         importer =
                 new HostPortImporter(
                         new PortRelay(cluster, host, new ConnectionBudget(RootlessNetwork::limit)));
+    }
+
+    /** Returns whether the address exists. The namespace may be older than this supervisor. */
+    private static boolean ensureHostDevice() throws SocketException {
+        return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(Rootless.HOST_ADDRESS))
+                        != null
+                || BridgeDevice.create(
+                        HOST_DEVICE, List.of(IpPrefix.parseIpv4(Rootless.HOST_ADDRESS + "/30")));
     }
 
     /** The cluster's user is root in this namespace. */
@@ -110,18 +120,26 @@ final class RootlessNetwork implements AutoCloseable {
             boolean wasUp = true;
             for (int sync = 1; ; sync++) {
                 Thread.sleep(SYNC_PERIOD);
-                try {
-                    followHost();
-                    if (!uplink.isUp() && (wasUp || sync % SYNCS_PER_UPLINK_RETRY == 0)) {
-                        uplink.start();
-                    }
-                } catch (IOException | RuntimeException e) {
-                    log.accept("failed to connect the cluster to the host's network: " + e);
+                attempt(this::followHost);
+                if (!uplink.isUp() && (wasUp || sync % SYNCS_PER_UPLINK_RETRY == 0)) {
+                    attempt(uplink::start);
                 }
                 wasUp = uplink.isUp();
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void attempt(Step step) throws InterruptedException {
+        try {
+            step.run();
+        } catch (IOException | RuntimeException e) {
+            log.accept("failed to connect the cluster to the host's network: " + e);
         }
     }
 
