@@ -1,17 +1,22 @@
 package dev.kaptan.linux;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The sockets of a network namespace (proc_net(5)).
@@ -21,6 +26,12 @@ import java.util.Set;
 public record SocketTable(Path directory) {
     /** The start of Linux's ephemeral port range ({@code ip_local_port_range}). */
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
+    private static final Pattern SPACES = Pattern.compile(" +");
+    private static final int LOCAL_ADDRESS = 1;
+    private static final int STATE = 3;
+    private static final int UID = 7;
+    private static final int INODE = 9;
 
     private static final String TCP_LISTENS = "0A";
     private static final String UDP_UNCONNECTED = "07";
@@ -40,33 +51,15 @@ public record SocketTable(Path directory) {
     /** Returns the listening TCP sockets, and the unconnected UDP sockets on fixed ports. */
     public Set<Listener> listeners() throws IOException {
         var found = new HashSet<Listener>();
-        for (var version : List.of("", "6")) {
-            // The kernel lists listening TCP sockets first, so stop at the first other one.
-            found.addAll(read("tcp", version, TCP_LISTENS, true));
-            read("udp", version, UDP_UNCONNECTED, false).stream()
-                    .filter(each -> each.port() < FIRST_EPHEMERAL_PORT)
-                    .forEach(found::add);
+        // The kernel lists listening TCP sockets first, so stop at the first other one.
+        for (var local :
+                read("tcp", rows -> rows.takeWhile(row -> row[STATE].equals(TCP_LISTENS)))) {
+            found.add(new Listener("tcp", local.getAddress(), local.getPort()));
         }
-        return found;
-    }
-
-    private Set<Listener> read(String protocol, String version, String state, boolean first)
-            throws IOException {
-        var path = directory.resolve(protocol + version);
-        if (!Files.exists(path)) {
-            return Set.of(); // no IPv6
-        }
-        var found = new HashSet<Listener>();
-        try (var lines = Files.newBufferedReader(path)) {
-            lines.readLine();
-            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                var words = line.strip().split(" ", 5);
-                if (words[3].equals(state)) {
-                    var local = socketAddress(words[1]);
-                    found.add(new Listener(protocol, local.getAddress(), local.getPort()));
-                } else if (first) {
-                    break;
-                }
+        for (var local :
+                read("udp", rows -> rows.filter(row -> row[STATE].equals(UDP_UNCONNECTED)))) {
+            if (local.getPort() < FIRST_EPHEMERAL_PORT) {
+                found.add(new Listener("udp", local.getAddress(), local.getPort()));
             }
         }
         return found;
@@ -78,15 +71,29 @@ public record SocketTable(Path directory) {
      * @param uid in this process's user namespace
      */
     public Set<InetSocketAddress> socketsOf(int uid) throws IOException {
+        // A socket that its process has closed has no inode, and is listed as root's.
+        UnaryOperator<Stream<String[]>> own =
+                rows ->
+                        rows.filter(row ->
+                                row[UID].equals(Integer.toString(uid)) && !row[INODE].equals("0"));
+        var found = read("tcp", own);
+        found.addAll(read("udp", own));
+        return found;
+    }
+
+    /** Returns the local addresses of the selected rows of both IP families. */
+    private Set<InetSocketAddress> read(String protocol, UnaryOperator<Stream<String[]>> selection)
+            throws IOException {
         var found = new HashSet<InetSocketAddress>();
-        for (var table : List.of("tcp", "tcp6", "udp", "udp6")) {
-            var path = directory.resolve(table);
-            for (var line : Files.exists(path) ? Files.readAllLines(path) : List.<String>of()) {
-                var words = line.strip().split(" +", 11);
-                // A socket that its process has closed has no inode, and is listed as root's.
-                if (words[7].equals(Integer.toString(uid)) && !words[9].equals("0")) {
-                    found.add(socketAddress(words[1]));
-                }
+        for (var table : List.of(protocol, protocol + "6")) {
+            try (var lines = Files.lines(directory.resolve(table))) {
+                selection
+                        .apply(lines.skip(1).map(line -> SPACES.split(line.strip(), INODE + 2)))
+                        .forEach(row -> found.add(socketAddress(row[LOCAL_ADDRESS])));
+            } catch (NoSuchFileException noIpv6) {
+                // The other family remains.
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             }
         }
         return found;

@@ -67,18 +67,19 @@ public final class PortRelay {
             throws IOException {
         if (protocol.equalsIgnoreCase("udp")) {
             var socket = listeners.open(() -> DatagramChannel.open(family(port)));
-            var flows =
-                    new UdpFlows(
-                            socket,
-                            port,
-                            () -> open(() -> DatagramChannel.open(family(target)), source),
-                            target,
-                            budget);
+            var flows = new UdpFlows(socket, () -> connectUdp(target, source), budget);
             return serve(socket, () -> socket.bind(port), flows::run);
         }
         var socket = listeners.open(() -> ServerSocketChannel.open(family(port)));
         return serve(
                 socket, () -> socket.bind(port, BACKLOG), () -> accept(socket, target, source));
+    }
+
+    private DatagramChannel connectUdp(InetSocketAddress target, @Nullable InetAddress source)
+            throws IOException {
+        var socket = open(() -> DatagramChannel.open(family(target)), source);
+        bind(socket, () -> socket.connect(target));
+        return socket;
     }
 
     private <T extends NetworkChannel> T open(SocketOpener<T> opener, @Nullable InetAddress source)

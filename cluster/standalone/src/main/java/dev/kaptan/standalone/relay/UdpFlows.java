@@ -24,22 +24,16 @@ final class UdpFlows {
     private static final Duration IDLE = Duration.ofSeconds(120);
 
     private final DatagramChannel port;
-    private final SocketAddress address;
     private final SocketOpener<DatagramChannel> sockets;
-    private final SocketAddress target;
     private final ConnectionBudget budget;
     private final SequencedMap<SocketAddress, Flow> flows = new LinkedHashMap<>(16, 0.75f, true);
 
-    UdpFlows(
-            DatagramChannel port,
-            SocketAddress address,
-            SocketOpener<DatagramChannel> sockets,
-            SocketAddress target,
-            ConnectionBudget budget) {
+    /**
+     * @param sockets opens a socket that is connected to the target
+     */
+    UdpFlows(DatagramChannel port, SocketOpener<DatagramChannel> sockets, ConnectionBudget budget) {
         this.port = port;
-        this.address = address;
         this.sockets = sockets;
-        this.target = target;
         this.budget = budget;
     }
 
@@ -62,15 +56,7 @@ final class UdpFlows {
         if (flows.size() >= MAX_FLOWS) {
             flows.pollFirstEntry().getValue().socket.close();
         }
-        var socket = sockets.open();
-        try {
-            socket.connect(target).socket().setSoTimeout((int) IDLE.toMillis());
-
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
-        var flow = new Flow(client, socket);
+        var flow = new Flow(client, sockets.open());
         flows.put(client, flow);
         Thread.ofVirtual().name("relay-flow").start(flow::respond);
         return flow;
@@ -87,7 +73,7 @@ final class UdpFlows {
             this.socket = socket;
             this.account =
                     budget.open(
-                            address,
+                            port.socket().getLocalSocketAddress(),
                             client,
                             ConnectionBudget.CONNECTION_BYTES,
                             () -> RelayedConnection.close(socket));
@@ -102,6 +88,7 @@ final class UdpFlows {
             var response = new DatagramPacket(new byte[MAX_DATAGRAM_BYTES], MAX_DATAGRAM_BYTES);
             try (socket;
                     account) {
+                socket.socket().setSoTimeout((int) IDLE.toMillis());
                 boolean active = true;
                 while (active) {
                     active = relay(response);

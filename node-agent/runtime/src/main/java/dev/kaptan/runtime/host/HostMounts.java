@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
  */
 public final class HostMounts {
 
-    private static final Path TABLE = Path.of("/proc/self/mounts");
-
     static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
@@ -117,12 +115,12 @@ public final class HostMounts {
      * submounts.
      */
     private static List<Path> below(Path directory) throws IOException {
-        if (!Files.exists(TABLE) || !Files.exists(directory)) {
+        if (!Files.exists(MOUNTINFO) || !Files.exists(directory)) {
             return List.of();
         }
         var real = directory.toRealPath(); // the kernel lists real paths
-        return Files.readAllLines(TABLE).stream()
-                .map(line -> Path.of(unescaped(line.split(" ")[1])))
+        return read(MOUNTINFO).stream()
+                .map(Entry::point)
                 .filter(path -> path.startsWith(real))
                 .toList();
     }
