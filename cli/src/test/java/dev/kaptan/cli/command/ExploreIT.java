@@ -68,6 +68,7 @@ class ExploreIT {
     }
 
     @Test
+    @Tag("nightly")
     @Execution(ExecutionMode.CONCURRENT)
     void theCorrectOperatorHasEveryPropertyAlthoughItWritesADateAndAPassword() throws Exception {
         var output = launcher("--timeout=3s --jobs=3", OPERATOR).run(TIMEOUT).orThrow();
@@ -266,6 +267,7 @@ class ExploreIT {
     }
 
     @Test
+    @Tag("nightly")
     @Execution(ExecutionMode.CONCURRENT)
     void aBugThatNeedsNoFaultIsNotBlamedOnOne() {
         var result =

@@ -27,9 +27,14 @@ class ExampleProjectsIT {
 
     @TempDir private Path project;
 
+    @Test
+    void theOperatorsTestsPass() throws Exception {
+        itsTestsPass("java-operator-sdk", 21, 11);
+    }
+
+    @Tag("nightly")
     @ParameterizedTest(name = "{0} on Java {1}")
     @CsvSource({
-        "java-operator-sdk, 21, 11",
         "spring-cloud-kubernetes, 25, 2",
         "quarkus, 21, 1",
         "fabric8-6, 21, 2",

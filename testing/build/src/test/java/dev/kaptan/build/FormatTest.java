@@ -47,7 +47,7 @@ class FormatTest {
 
     /** All sources take longer than their compilation. */
     @Test
-    @Tag("integration")
+    @Tag("nightly")
     void allSourcesAreFormattedWithGoogleJavaFormat() throws Exception {
         check(SourceTree.javaFiles().stream());
     }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 
 /** The first start of the Compose cluster, with a short build. {@link ComposeIT} has a full one. */
+@Tag("nightly")
 @ExtendWith(DesktopExtension.class)
 class ComposeSmokeIT {
 
@@ -22,7 +23,6 @@ class ComposeSmokeIT {
     }
 
     @Test
-    @Tag("nightly")
     void aDualStackClusterServesAnIpv6Service(SimulatedDesktop desktop) throws IOException {
         var variables = new HashMap<>(ComposeCluster.SHORT_BUILD);
         variables.put("COMPOSE_FILE", "docker-compose.yml:cli/compose/dual-stack.yml");
