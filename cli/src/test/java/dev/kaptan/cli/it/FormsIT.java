@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.kaptan.conformance.Form;
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.QuickStart;
 import dev.kaptan.testing.SimulatedDesktop;
 
 import org.junit.jupiter.api.DynamicTest;
@@ -19,8 +20,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs the e2e suite on each form that the command starts. {@code ComposeSuiteIT} has the last one.
- * {@code -Dkaptan.forms.match=TEXT} selects tests by their names.
+ * Runs the quick start and the e2e suite on each form that the command starts. {@code
+ * ComposeSuiteIT} has the last one. {@code -Dkaptan.forms.match=TEXT} selects tests by their names.
  */
 @Tag("nightly")
 @NeedsEngine
@@ -66,6 +67,7 @@ class FormsIT {
             }
             host.shell("./kaptan up --nodes 2; ./kaptan image load " + images);
             var kubeconfig = host.asRoot().dataDirectory().resolve("kubeconfig");
+            run(host.asRoot().command(QuickStart.on(LaunchedCluster.ROOT, kubeconfig)));
             run(host.asRoot().command(Form.USER.command(kubeconfig, ALL)));
         }
     }
@@ -81,8 +83,8 @@ class FormsIT {
     private void saved() {
         var export = scratch.resolve("export");
         try (var cluster = embedded()) {
-            cluster.get("create", "deployment", "hello", "--image=kaptan.dev/hello:1");
-            cluster.get("rollout", "status", "deployment/hello");
+            cluster.get("create", "deployment", "saved", "--image=kaptan.dev/hello:1");
+            cluster.get("rollout", "status", "deployment/saved");
             cluster.plainLauncher("snapshot", "export", export.toString(), "--no-passphrase")
                     .orThrow();
             cluster.plainLauncher("snapshot", "save", "one").orThrow();
@@ -110,12 +112,17 @@ class FormsIT {
     }
 
     private static void run(Form form, LaunchedCluster cluster, String... selection) {
-        run(
-                ExternalCommand.of(
-                        form.command(cluster.kubeconfig(), selection).toArray(String[]::new)));
+        run(QuickStart.on(LaunchedCluster.ROOT, cluster.kubeconfig()));
+        run(form.command(cluster.kubeconfig(), selection));
+    }
+
+    private static void run(List<String> command) {
+        run(ExternalCommand.of(command.toArray(String[]::new)));
     }
 
     private static void run(ExternalCommand suite) {
-        System.out.println(suite.run(TIMEOUT).orThrow());
+        var result = suite.run(TIMEOUT);
+        result.orThrow();
+        System.out.println(result.all());
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.it.RestrictedHost.Privileges;
 import dev.kaptan.testing.Polling;
+import dev.kaptan.testing.QuickStart;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,7 @@ import java.util.stream.Stream;
         value = "dev.kaptan.cli.it.RestrictedHost#isSupported",
         disabledReason = "needs root, uidmap and pasta; tools/install-test-tools installs them")
 class RestrictedHostIT {
-    static final String QUICK_START =
-            "awk '/^## Run a local cluster/ { section = 1 } section && /^```/ { if (shell) exit;"
-                    + " shell = 1; next } shell' README.md | bash -eu";
+    static final String QUICK_START = QuickStart.script(LaunchedCluster.ROOT);
 
     /** The argument is the Pod's user. */
     static final String WORKLOAD =

@@ -2,6 +2,7 @@ package dev.kaptan.containers;
 
 import dev.kaptan.conformance.Form;
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.QuickStart;
 import dev.kaptan.testing.SimulatedDesktop;
 
 import org.junit.jupiter.api.Tag;
@@ -9,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** Runs the e2e suite on the separate services, as {@code FormsIT} does on the other forms. */
 @Tag("nightly")
@@ -23,8 +26,16 @@ class ComposeSuiteIT {
         try (var cluster = new ComposeCluster(desktop, ComposeCluster.SHORT_BUILD)) {
             cluster.up();
             var match = "--match=" + System.getProperty("kaptan.forms.match", "");
-            var suite = Form.COMPOSE.command(cluster.kubeconfig(), match).toArray(String[]::new);
-            System.out.println(ExternalCommand.of(suite).run(Duration.ofMinutes(16)).orThrow());
+            for (var command :
+                    List.of(
+                            QuickStart.on(Path.of("../.."), cluster.kubeconfig()),
+                            Form.COMPOSE.command(cluster.kubeconfig(), match))) {
+                var result =
+                        ExternalCommand.of(command.toArray(String[]::new))
+                                .run(Duration.ofMinutes(16));
+                result.orThrow();
+                System.out.println(result.all());
+            }
         }
     }
 }

@@ -213,7 +213,8 @@ public final class ConformanceSuite {
         } catch (AssertionError e) {
             return new TestResult(testName, String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            return new TestResult(testName, e.toString());
+            return new TestResult(
+                    testName, e + (e.getCause() == null ? "" : " (" + e.getCause() + ")"));
         }
     }
 

@@ -12,14 +12,25 @@ import java.util.stream.Stream;
 /** The tests that a {@link Form} is expected to fail, from {@code gaps.tsv}. */
 record ExpectedGaps(List<Gap> gaps) {
 
-    record Gap(List<Form> forms, String testName, String reason) {}
+    /**
+     * @param failure a part of the expected message, so that another failure still counts
+     */
+    record Gap(List<Form> forms, String testName, String failure, String reason) {
+
+        private String judge(TestResult result) {
+            if (result.passed()) {
+                return "it has passed, but gaps.tsv says: " + reason;
+            }
+            return result.failure().contains(failure) ? "" : result.failure();
+        }
+    }
 
     static ExpectedGaps read() {
         return parse(ConformanceTestList.rows("gaps.tsv"));
     }
 
     /**
-     * @param rows each has forms, a part of one test's name, and a reason
+     * @param rows each has forms, a part of one test's name, a part of its failure, and a reason
      * @throws IllegalArgumentException if a form or a test is unknown
      */
     static ExpectedGaps parse(List<List<String>> rows) {
@@ -30,7 +41,7 @@ record ExpectedGaps(List<Gap> gaps) {
                             .map(Form::valueOf)
                             .toList();
             var name = ConformanceTestList.oneOf(ConformanceSuite.formTestNames(), row.get(1));
-            gaps.add(new Gap(forms, name, row.get(2)));
+            gaps.add(new Gap(forms, name, row.get(2), row.get(3)));
         }
         return new ExpectedGaps(gaps);
     }
@@ -46,12 +57,7 @@ record ExpectedGaps(List<Gap> gaps) {
      */
     TestResult judge(Form form, TestResult result) {
         return of(form, result.testName())
-                .map(gap ->
-                        new TestResult(
-                                result.testName(),
-                                result.passed()
-                                        ? "it has passed, but gaps.tsv says: " + gap.reason()
-                                        : ""))
+                .map(gap -> new TestResult(result.testName(), gap.judge(result)))
                 .orElse(result);
     }
 

@@ -60,7 +60,23 @@ final class FormScenarios {
                         "each node pulls from a registry behind a node port",
                         FormScenarios::registry),
                 local("a NetworkPolicy isolates a Pod", FormScenarios::policy),
-                local("a claim outlives its Pod", FormScenarios::claim),
+                local("a Pod reaches itself by its Service", cluster -> ownService(cluster, "")),
+                local(
+                        "a Pod on the host's network reaches itself by its Service",
+                        cluster ->
+                                ownService(
+                                        cluster,
+                                        "hostNetwork: true, dnsPolicy: ClusterFirstWithHostNet,")),
+                local("a Pod resolves the name of each node", FormScenarios::nodeNames),
+                local(
+                        "a user other than root listens on port 80",
+                        cluster ->
+                                succeeds(
+                                        cluster,
+                                        "securityContext: {runAsUser: 999},",
+                                        "",
+                                        "httpd -p 80")),
+                local("a claim outlives its Pod, for any user", FormScenarios::claim),
                 local("a Pod reads its log in /var/log", FormScenarios::logs),
                 local(
                         "a Pod runs with the user ID 200000",
@@ -216,13 +232,34 @@ final class FormScenarios {
         PodTraffic.awaitNoResponse(cluster, target);
     }
 
+    private static void ownService(ClusterFixture cluster, String podFields)
+            throws InterruptedException {
+        var script =
+                "mkdir /own; echo own >/own/index.html; httpd -p 18232 -h /own; until timeout 3"
+                        + " wget -qO- web | grep own; do sleep 1; done";
+        cluster.create(
+                cluster.core("services"),
+                "{metadata: {name: web}, spec: {selector: {app: run}, ports: [{port: 80,"
+                        + " targetPort: 18232}]}}");
+        succeeds(cluster, podFields + "activeDeadlineSeconds: 90,", "", script);
+    }
+
+    private static void nodeNames(ClusterFixture cluster) throws InterruptedException {
+        var script =
+                "for node in %s; do getent hosts $node || exit; done"
+                        .formatted(String.join(" ", ClusterNodes.schedulable(cluster)));
+        expectPhase(run(cluster, spec("nginx:1.27", "", "", script)), "Succeeded");
+    }
+
     private static void claim(ClusterFixture cluster) throws InterruptedException {
         cluster.create(
                 cluster.core("persistentvolumeclaims"),
                 "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources:"
                         + " {requests: {storage: 1Mi}}}}");
-        var volume = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}],";
-        var mount = "volumeMounts: [{name: data, mountPath: /data}],";
+        var volume =
+                "securityContext: {runAsUser: 999}, volumes: [{name: data, persistentVolumeClaim:"
+                        + " {claimName: data}}],";
+        var mount = "volumeMounts: [{name: data, mountPath: /data, subPath: db/data}],";
         succeeds(cluster, volume, mount, "echo kept >/data/file");
         succeeds(cluster, volume, mount, "grep kept /data/file");
     }
@@ -281,7 +318,8 @@ final class FormScenarios {
                 PodFixtures.name(
                         cluster.create(
                                 cluster.core("pods"),
-                                "{metadata: {generateName: run-}, spec: %s}".formatted(spec)));
+                                "{metadata: {generateName: run-, labels: {app: run}}, spec: %s}"
+                                        .formatted(spec)));
         var warnings =
                 cluster.core("events")
                         + "?fieldSelector=type%3DWarning,involvedObject.name%3D"

@@ -19,13 +19,16 @@ class ExpectedGapsTest {
 
     @Test
     void aGapMustFailInItsFormsAndPassInTheOthers() {
-        var gaps = ExpectedGaps.parse(List.of(List.of("user,compose", "a host port on", "why")));
+        var gaps =
+                ExpectedGaps.parse(
+                        List.of(List.of("user,compose", "a host port on", "refused", "why")));
         var name = gaps.gaps().getFirst().testName();
         var passed = new TestResult(name, "");
         var failed = new TestResult(name, "refused");
 
         assertThat(gaps.judge(Form.USER, failed)).isEqualTo(passed);
         assertThat(gaps.judge(Form.COMPOSE, passed).failure()).contains("it has passed", "why");
+        assertThat(gaps.judge(Form.USER, new TestResult(name, "no Pod")).passed()).isFalse();
         assertThat(gaps.judge(Form.DOCKER, failed)).isEqualTo(failed);
         assertThat(gaps.judge(Form.DOCKER, passed)).isEqualTo(passed);
     }
@@ -34,8 +37,9 @@ class ExpectedGapsTest {
     void aGapNamesExactlyOneTest() {
         for (var fragment : List.of("no such test", "Local cluster")) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(
-                            () -> ExpectedGaps.parse(List.of(List.of("user", fragment, "why"))));
+                    .isThrownBy(() ->
+                            ExpectedGaps.parse(
+                                    List.of(List.of("user", fragment, "refused", "why"))));
         }
     }
 
