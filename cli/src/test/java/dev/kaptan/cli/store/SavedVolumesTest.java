@@ -23,9 +23,11 @@ import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
+import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.SharedRsaKeys;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,8 +40,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,6 +196,45 @@ class SavedVolumesTest {
             assertThat(original.resolve(EMPTY_DIRS + "cache/rows")).hasContent("saved");
             write(EMPTY_DIRS + "cache/rows", "later");
             assertThat(run(original, new SnapshotCommand(), "load", "before-the-start")).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node-1, 0", "worker, 1"})
+    void aSaveWarnsOfTheNodesOfOtherHosts(String node, int expected) throws Exception {
+        var config = new ConfigFile(original);
+        config.write(
+                config.read()
+                        .with(Map.of(ClusterSetting.APISERVER_ADVERTISE_ADDRESS, "192.0.2.1")));
+        put("minions/" + node, "{'metadata':{'name':'%s'}}".formatted(node));
+
+        backUp();
+
+        assertThat(warnings).hasSize(expected).allMatch(line -> line.contains("other hosts"));
+    }
+
+    @Test
+    @Tag("integration")
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "needs root")
+    void aCopyOnAFullDiskSaysSo() throws Exception {
+        write("nodes/node-1/volumes/pvc-1/rows", "row\n".repeat(1 << 20));
+        backUp();
+        var disk = Files.createDirectory(directory.resolve("disk")).toString();
+        var timeout = Duration.ofMinutes(1);
+        ExternalCommand.of("mount", "-t", "tmpfs", "-o", "size=2m", "tmpfs", disk)
+                .run(timeout)
+                .orThrow();
+        try {
+            var errors = new StringWriter();
+            int exitCode =
+                    new CommandLine(new RestoreCommand())
+                            .setErr(new PrintWriter(errors))
+                            .execute(file.toString(), "--data-dir=" + disk + "/copy");
+
+            assertThat(exitCode).isNotZero();
+            assertThat(errors.toString()).contains("has no space for the volumes");
+        } finally {
+            ExternalCommand.of("umount", disk).run(timeout).orThrow();
         }
     }
 
