@@ -184,7 +184,7 @@ public final class IngressController implements ControlLoop {
             var addresses = addresses();
             writeStatus(ingress, addresses);
             published.put(key, addresses);
-            if (lacksAllPorts(services.store().get(SERVICE))) {
+            if (addresses.isEmpty() && lacksAllPorts(services.store().get(SERVICE))) {
                 warnOfPorts(ingress, "No port is");
             }
         } else {

@@ -240,24 +240,25 @@ public final class PortPublisher implements AutoCloseable {
     /** Returns whether the status is now correct. */
     private boolean writeStatus(Service service, Set<PortForward> published) {
         var status = new ServiceStatusBuilder(service.getStatus());
-        if (!planner.isLoadBalancerOf(service)) {
-            // The API server clears the address when the type changes.
-            status.removeMatchingFromConditions(PortPublisher::isOwn);
-        } else if (PortPlanner.hasAddressOfAnother(service, ownRange)) {
+        boolean lacksAllPorts = false;
+        if (planner.isLoadBalancerOf(service)
+                && PortPlanner.hasAddressOfAnother(service, ownRange)) {
             events.warning(
                     service,
                     "OtherLoadBalancer",
                     "Another controller has assigned an address, so Kaptan leaves this Service's"
                             + " status to it. Turn the built-in load balancer off with --disable"
                             + " servicelb");
-        } else {
+        } else if (planner.isLoadBalancerOf(service)) {
             var ingress = ingress(planner.balancerPortsOf(service), published);
             status.withNewLoadBalancer().withIngress(ingress).endLoadBalancer();
-            if (!ingress.isEmpty()) {
-                status.removeMatchingFromConditions(PortPublisher::isOwn);
-            } else if (!status.hasMatchingCondition(PortPublisher::isOwn)) {
-                status.addToConditions(noPortIsPublished());
-            }
+            lacksAllPorts = ingress.isEmpty();
+        }
+        // The API server clears the address when the type changes, but no condition.
+        if (!lacksAllPorts) {
+            status.removeMatchingFromConditions(PortPublisher::isOwn);
+        } else if (!status.hasMatchingCondition(PortPublisher::isOwn)) {
+            status.addToConditions(noPortIsPublished());
         }
         if (status.build().equals(service.getStatus())) {
             return true;
