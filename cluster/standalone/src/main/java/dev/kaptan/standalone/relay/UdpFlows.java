@@ -56,7 +56,7 @@ final class UdpFlows {
         if (flows.size() >= MAX_FLOWS) {
             flows.pollFirstEntry().getValue().socket.close();
         }
-        var flow = new Flow(client, sockets.open());
+        var flow = new Flow(port.getLocalAddress(), client, sockets.open());
         flows.put(client, flow);
         Thread.ofVirtual().name("relay-flow").start(flow::respond);
         return flow;
@@ -68,12 +68,12 @@ final class UdpFlows {
         private final ConnectionBudget.Account account;
         private volatile long lastSent;
 
-        Flow(SocketAddress client, DatagramChannel socket) {
+        Flow(SocketAddress local, SocketAddress client, DatagramChannel socket) {
             this.client = client;
             this.socket = socket;
             this.account =
                     budget.open(
-                            port.socket().getLocalSocketAddress(),
+                            local,
                             client,
                             ConnectionBudget.CONNECTION_BYTES,
                             () -> RelayedConnection.close(socket));
