@@ -1,7 +1,3 @@
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.MapFunction;
 import org.apache.flink.api.common.state.CheckpointListener;
@@ -16,8 +12,14 @@ import org.apache.flink.streaming.api.checkpoint.CheckpointedFunction;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
 /** Adds a stream of numbers, and prints the result of each checkpoint once that is complete. */
-public final class Sum implements MapFunction<Long, Long>, CheckpointedFunction, CheckpointListener {
+public final class Sum
+        implements MapFunction<Long, Long>, CheckpointedFunction, CheckpointListener {
 
     private final Map<Long, String> pending = new HashMap<>();
     private transient ListState<String> state;
@@ -27,15 +29,26 @@ public final class Sum implements MapFunction<Long, Long>, CheckpointedFunction,
 
     public static void main(String[] args) throws Exception {
         var job = StreamExecutionEnvironment.getExecutionEnvironment();
-        var numbers = new DataGeneratorSource<>(index -> index + 1, Long.MAX_VALUE, RateLimiterStrategy.perSecond(10), Types.LONG);
-        job.fromSource(numbers, WatermarkStrategy.noWatermarks(), "numbers").map(new Sum()).sinkTo(new DiscardingSink<>());
+        var numbers =
+                new DataGeneratorSource<>(
+                        index -> index + 1,
+                        Long.MAX_VALUE,
+                        RateLimiterStrategy.perSecond(10),
+                        Types.LONG);
+        job.fromSource(numbers, WatermarkStrategy.noWatermarks(), "numbers")
+                .map(new Sum())
+                .sinkTo(new DiscardingSink<>());
         job.execute();
     }
 
     @Override
     public void initializeState(FunctionInitializationContext context) throws Exception {
-        state = context.getOperatorStateStore().getListState(new ListStateDescriptor<>("result", Types.STRING));
-        var last = (context.isRestored() ? state.get().iterator().next() : UUID.randomUUID() + " 0 0").split(" ");
+        state =
+                context.getOperatorStateStore()
+                        .getListState(new ListStateDescriptor<>("result", Types.STRING));
+        var last =
+                (context.isRestored() ? state.get().iterator().next() : UUID.randomUUID() + " 0 0")
+                        .split(" ");
         origin = last[0];
         count = Long.parseLong(last[1]);
         sum = Long.parseLong(last[2]);

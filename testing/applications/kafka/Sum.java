@@ -1,13 +1,14 @@
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
 /** Reads a whole topic, prints the result, and appends the next number. Its keys are the origin. */
 public final class Sum {
@@ -16,8 +17,10 @@ public final class Sum {
 
     public static void main(String[] args) throws Exception {
         var settings = Map.<String, Object>of("bootstrap.servers", "kafka:9092");
-        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        var producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        var consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         producer.partitionsFor(NUMBERS.topic()); // creates it
         consumer.assign(List.of(NUMBERS));
         while (true) {
@@ -34,7 +37,8 @@ public final class Sum {
                 }
             }
             System.out.printf("result %s %d %d%n", origin, count, sum);
-            producer.send(new ProducerRecord<>(NUMBERS.topic(), origin, Long.toString(count + 1))).get();
+            producer.send(new ProducerRecord<>(NUMBERS.topic(), origin, Long.toString(count + 1)))
+                    .get();
             Thread.sleep(1000);
         }
     }
