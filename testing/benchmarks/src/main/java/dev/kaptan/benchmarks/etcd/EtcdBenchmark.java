@@ -3,6 +3,7 @@ package dev.kaptan.benchmarks.etcd;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.DirectoryDeleter;
+import dev.kaptan.benchmarks.process.ServiceImage;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,15 +47,6 @@ public final class EtcdBenchmark implements Benchmark {
     @Option(names = "--endpoint", description = "A running store")
     private String endpoint = ENDPOINT;
 
-    @Option(names = "--lib")
-    private String lib = "cli/target/kaptan/lib";
-
-    @Option(names = "--java-options")
-    private String javaOptions = "";
-
-    @Option(names = "--class-cache", arity = "1")
-    private boolean classCache = true;
-
     @Mixin private final ConnectionOptions connection = new ConnectionOptions();
     @Mixin private final StoreBenchmarkSuite suite = new StoreBenchmarkSuite();
 
@@ -80,8 +72,7 @@ public final class EtcdBenchmark implements Benchmark {
             }
             return;
         }
-        var java = new ImageJvmCommand(Path.of(lib), javaOptions, classCache);
-        var ours = MemberCommandLine.state(java, directory, ports(port, members));
+        var ours = MemberCommandLine.state(ServiceImage.trained(), directory, ports(port, members));
         var theirs =
                 MemberCommandLine.etcd(
                         Path.of(etcd),

@@ -1,6 +1,7 @@
 package dev.kaptan.benchmarks.etcd;
 
-import java.io.IOException;
+import dev.kaptan.benchmarks.process.ServiceImage;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,13 +53,11 @@ record MemberCommandLine(String name, String endpoint, List<String> args) {
     /**
      * Returns the commands that start members of the locally built state service.
      *
-     * @param java builds the JVM command, with the container image's options
      * @param ports the client ports; each member uses the next two ports for peers and metrics
      */
-    static List<MemberCommandLine> state(ImageJvmCommand java, Path data, List<Integer> ports)
-            throws IOException, InterruptedException {
+    static List<MemberCommandLine> state(ServiceImage image, Path data, List<Integer> ports) {
         String cluster = cluster("state", ports);
-        var run = java.stateService();
+        var run = image.command(List.of("dev.kaptan.state.StateApplication"));
         var commands = new ArrayList<MemberCommandLine>();
         for (int port : ports) {
             var args = new ArrayList<>(run);

@@ -4,6 +4,7 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.network.NetworkNamespaceHost;
 import dev.kaptan.benchmarks.process.DirectoryDeleter;
+import dev.kaptan.benchmarks.process.ServiceImage;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,17 +43,14 @@ public final class PartitionBenchmark implements Benchmark {
     @Option(names = "--seconds", split = ",", description = "The length of each partition")
     private List<Integer> lengths = List.of(15, 28, 40, 55);
 
-    @Option(names = "--lib")
-    private Path lib = Path.of("cli/target/kaptan/lib");
-
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException, ExecutionException {
         var directory = Files.createTempDirectory("kaptan-benchmark");
         var members = new ArrayList<StoreProcess>();
         try (var host = NetworkNamespaceHost.create("partition")) {
             markPeerConnections(host);
-            var java = new ImageJvmCommand(lib, "", false);
-            start(host, MemberCommandLine.state(java, directory, KAPTAN), directory, members);
+            var image = ServiceImage.trained();
+            start(host, MemberCommandLine.state(image, directory, KAPTAN), directory, members);
             start(
                     host,
                     MemberCommandLine.etcd(etcd.resolve("etcd"), directory, ETCD),

@@ -19,7 +19,7 @@ final class ControlPlaneOptions {
     @Option(names = "--etcd", paramLabel = "FILE", description = "An etcd binary")
     Path etcd = installed("KAPTAN_ETCD_BIN", "etcd-3.5").resolve("etcd");
 
-    @Option(names = "--port", description = "The first of 300 ports to use")
+    @Option(names = "--port", description = "The first of 600 ports to use")
     int port = 16443;
 
     @Option(names = "--rounds")

@@ -2,6 +2,7 @@ package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
+import dev.kaptan.benchmarks.process.ServiceImage;
 import dev.kaptan.helpers.text.ShellQuoting;
 
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class ControlPlanes implements AutoCloseable {
     private final Thread onInterrupt = new Thread(this::delete);
 
     /** Describes clusters that run no containers. */
-    ControlPlanes(ControlPlaneOptions options) throws IOException {
+    ControlPlanes(ControlPlaneOptions options) throws IOException, InterruptedException {
         this(options, "simulated", upstream -> upstream, null);
     }
 
@@ -72,9 +73,9 @@ final class ControlPlanes implements AutoCloseable {
             String engine,
             Function<UpstreamControlPlane, ServerUnderTest> withNode,
             @Nullable String user)
-            throws IOException {
+            throws IOException, InterruptedException {
         sides = options.selection.sides();
-        if (sides.contains(Side.KUBERNETES) || sides.contains(Side.SERVICES)) {
+        if (sides.contains(Side.KUBERNETES) || sides.contains(Side.SERVICES_ON_ETCD)) {
             options.requirePrograms();
         }
         directory = Files.createTempDirectory("kaptan-benchmark");
@@ -95,12 +96,15 @@ final class ControlPlanes implements AutoCloseable {
                                                         options.kubernetes,
                                                         certificates)),
                                         issuer.kubeconfig());
-                        case SERVICES ->
-                                new ControlPlane(
-                                        new SeparateServices(
-                                                upstream(options, certificates, data, port),
-                                                certificates),
-                                        issuer.kubeconfig());
+                        case SERVICES, SERVICES_ON_ETCD -> {
+                            var keys = directory.resolve("keys-" + port);
+                            yield new ControlPlane(
+                                    new SeparateServices(
+                                            ServiceImage.trained(),
+                                            upstream(options, keys, data, port),
+                                            side == Side.SERVICES_ON_ETCD),
+                                    keys.resolve("kubeconfig"));
+                        }
                         case JVM, NATIVE, BASELINE ->
                                 kaptan(
                                         user == null

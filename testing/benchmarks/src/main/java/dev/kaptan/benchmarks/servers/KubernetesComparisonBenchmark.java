@@ -6,6 +6,8 @@ import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkNodes;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+import dev.kaptan.benchmarks.servers.TargetTable.Target;
 
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 
@@ -17,6 +19,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Compares a standalone cluster with upstream's control plane in the first minutes of both. */
 @Command(
@@ -29,6 +33,10 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
     private static final int WARM_UP_DIVISOR = 4;
 
     private static final String PODS = "/api/v1/namespaces/default/pods";
+
+    /** The processes of a control plane that has several, in the order of their start. */
+    private static final List<String> PROCESSES =
+            List.of("store", "API server", "controllers", "scheduler");
 
     enum Row {
         RESTART,
@@ -110,19 +118,43 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
 
     private void compareScheduling(ControlPlanes planes, TargetTable table)
             throws IOException, InterruptedException {
-        var seconds = planes.onNewClusters("schedule", this::secondsUntilBound);
+        var runs = planes.onNewClusters("schedule", this::schedule);
         table.add(
                 "%d replicas bound over %d Nodes, s".formatted(replicas, nodes),
-                seconds,
-                each -> each,
+                runs,
+                SchedulingRun::seconds,
                 1,
-                atMost(1 / 3.0),
-                atMost(0.3));
+                side -> atMost(side.isServices() ? 1.25 : side == Side.NATIVE ? 0.3 : 1 / 3.0));
+        table.add("Resident memory, MB", runs, SchedulingRun::megabytes, 0, ofServices(1.1));
+        if (planes.sides().stream()
+                .allMatch(side -> side.isServices() || side == Side.KUBERNETES)) {
+            for (var name : PROCESSES) {
+                int index = PROCESSES.indexOf(name);
+                table.add(
+                        "CPU of the %s, s".formatted(name),
+                        runs,
+                        run -> run.cpuSeconds().get(index),
+                        1,
+                        side -> index == 0 && side == Side.SERVICES ? atMost(2.5) : Target.NONE);
+            }
+        }
     }
 
+    private static Function<Side, Target> ofServices(double ratio) {
+        return side -> side.isServices() ? atMost(ratio) : Target.NONE;
+    }
+
+    /**
+     * @param cpuSeconds of each process, since before the Nodes were created
+     */
+    private record SchedulingRun(double seconds, double megabytes, List<Double> cpuSeconds) {}
+
     /** The Nodes do not run the Pods. */
-    private double secondsUntilBound(RunningCluster cluster)
+    private SchedulingRun schedule(RunningCluster cluster)
             throws IOException, InterruptedException {
+        cluster.endpoint().await("/api/v1/namespaces/default/serviceaccounts/default");
+        var processes = cluster.server().processes();
+        var before = processes.stream().map(ProcessUsage::cpuSeconds).toList();
         var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
         try {
             RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
@@ -130,7 +162,12 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
             cluster.createDeployment("default", "load", replicas);
             RunningCluster.await(
                     "the bindings", Duration.ofMillis(250), () -> areAllBound(cluster));
-            return RunningCluster.secondsSince(begin);
+            return new SchedulingRun(
+                    RunningCluster.secondsSince(begin),
+                    cluster.server().residentMegabytes(),
+                    IntStream.range(0, before.size())
+                            .mapToObj(i -> processes.get(i).cpuSeconds() - before.get(i))
+                            .toList());
         } finally {
             simulated.stop();
         }

@@ -87,7 +87,7 @@ public final class ScaleBenchmark implements Benchmark {
 
     private static void addRows(TargetTable table, String size, AlternatingRounds<Result> rounds) {
         table.add(size + "until all are ready, s", rounds, Result::seconds, 1, Target.NONE);
-        table.add("Resident memory, MB", rounds, Result::megabytes, 0, Target.atMost(0.5));
+        table.add("Resident memory, MB", rounds, Result::megabytes, 0, _ -> Target.atMost(0.5));
         table.add("Live objects per Pod", rounds, Result::objectsPerPod, 0, Target.NONE);
         table.add("Live bytes per Pod", rounds, Result::bytesPerPod, 0, Target.NONE);
         table.add("Longest GC pause, ms", rounds, Result::pauseMillis, 0, Target.NONE);

@@ -85,6 +85,7 @@ record ScalePlot(List<Integer> pods, List<Panel> panels) {
             case NATIVE -> "#009e73";
             case BASELINE -> "#999999";
             case SERVICES -> "#cc79a7";
+            case SERVICES_ON_ETCD -> "#e69f00";
             case KUBERNETES -> "#d55e00";
         };
     }

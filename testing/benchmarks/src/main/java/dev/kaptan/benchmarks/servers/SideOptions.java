@@ -44,12 +44,9 @@ final class SideOptions {
                                 selected.isEmpty()
                                         ? (side != Side.NATIVE || distribution != null)
                                                 && (side != Side.BASELINE || baseline != null)
-                                                && side != Side.SERVICES
+                                                && !side.isServices()
                                         : selected.contains(side))
                         .toList();
-        if (sides.contains(Side.SERVICES) && sides.contains(Side.KUBERNETES)) {
-            throw new IllegalArgumentException("SERVICES and KUBERNETES need the same port");
-        }
         for (var side : sides) {
             if (!Files.isExecutable(command(side))) {
                 throw new IllegalArgumentException("cannot run " + command(side));
@@ -61,7 +58,7 @@ final class SideOptions {
     /** Returns the {@code kaptan} command of a side. Kubernetes gets its keys from the JVM form. */
     Path command(Side side) {
         return switch (side) {
-            case JVM, SERVICES, KUBERNETES -> KaptanLauncher.LOCAL_SCRIPT;
+            case JVM, SERVICES, SERVICES_ON_ETCD, KUBERNETES -> KaptanLauncher.LOCAL_SCRIPT;
             case NATIVE -> commandIn(distribution, "--native");
             case BASELINE -> commandIn(baseline, "--baseline");
         };

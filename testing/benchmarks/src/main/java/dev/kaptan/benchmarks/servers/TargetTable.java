@@ -6,6 +6,7 @@ import dev.kaptan.benchmarks.MeasurementSample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** A table that compares Kaptan's results with another server's, and the ratios with targets. */
@@ -68,7 +69,7 @@ final class TargetTable {
         add(what, rounds, metric, decimals, target, target);
     }
 
-    /** Adds a row with a target for each of Kaptan's two forms. */
+    /** Adds a row with a target for each form of the single process. */
     <T> void add(
             String what,
             AlternatingRounds<T> rounds,
@@ -76,6 +77,21 @@ final class TargetTable {
             int decimals,
             Target onJvm,
             Target ofNative) {
+        add(
+                what,
+                rounds,
+                metric,
+                decimals,
+                side -> side.isServices() ? Target.NONE : side == Side.NATIVE ? ofNative : onJvm);
+    }
+
+    /** Adds a row with a target for each side. */
+    <T> void add(
+            String what,
+            AlternatingRounds<T> rounds,
+            ToDoubleFunction<T> metric,
+            int decimals,
+            Function<Side, Target> targets) {
         var cells =
                 new ArrayList<>(
                         List.of(
@@ -84,7 +100,7 @@ final class TargetTable {
         for (int i = 0; i < sides.size() - 1; i++) {
             var own = rounds.byServer().get(i);
             var ratios = MeasurementSample.ratio(own, rounds.other(), metric);
-            var target = sides.get(i) == Side.NATIVE ? ofNative : onJvm;
+            var target = targets.apply(sides.get(i));
             cells.add(MeasurementSample.of(own, metric).summary(decimals));
             cells.add(ratios.summary());
             // A target of the JVM form is never a ratio to the native one.

@@ -48,7 +48,6 @@ final class UpstreamServer implements ServerUnderTest {
 
     /** Returns its URL. */
     String startEtcd() throws IOException {
-        Files.createDirectories(directory);
         String store = "http://127.0.0.1:" + (port + 1);
         String peer = "http://127.0.0.1:" + (port + 2);
         launch(
@@ -92,6 +91,10 @@ final class UpstreamServer implements ServerUnderTest {
         return port;
     }
 
+    Path certificates() {
+        return certificates;
+    }
+
     Path directory() {
         return directory;
     }
@@ -100,7 +103,12 @@ final class UpstreamServer implements ServerUnderTest {
     void launch(Path program, String... options) throws IOException {
         var args = new ArrayList<>(List.of(program.toString()));
         args.addAll(List.of(options));
-        var log = directory.resolve(program.getFileName() + ".log").toFile();
+        launch(program.getFileName().toString(), args);
+    }
+
+    /** Like the other method, with the name of the command's log. */
+    void launch(String name, List<String> args) throws IOException {
+        var log = Files.createDirectories(directory).resolve(name + ".log").toFile();
         running.add(
                 new ProcessBuilder(args)
                         .redirectErrorStream(true)
