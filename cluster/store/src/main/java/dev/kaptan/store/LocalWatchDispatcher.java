@@ -80,6 +80,7 @@ final class LocalWatchDispatcher implements AutoCloseable {
         private final KeyRange keys;
         private final Listener listener;
         private long next;
+        private long reached;
         private volatile boolean closed;
 
         PrefixWatch(KeyRange keys, long next, Listener listener) {
@@ -90,6 +91,10 @@ final class LocalWatchDispatcher implements AutoCloseable {
 
         void advance(MvccStore store, long upTo, boolean progress) {
             try {
+                if (upTo < reached) {
+                    throw StoreException.unavailable("the store is behind this watch", null);
+                }
+                reached = upTo;
                 for (; next <= upTo && !closed; next++) {
                     deliver(store);
                 }

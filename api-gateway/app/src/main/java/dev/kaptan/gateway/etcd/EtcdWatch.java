@@ -18,6 +18,8 @@ final class EtcdWatch {
     private final String prefix;
     private final Listener listener;
     private volatile long nextRevision;
+    private boolean requested;
+    private boolean resumed;
     volatile boolean cancelled;
 
     EtcdWatch(String prefix, long startRevision, Listener listener) {
@@ -27,12 +29,22 @@ final class EtcdWatch {
     }
 
     WatchCreateRequest request() {
+        resumed = requested;
+        requested = true;
         return WatchCreateRequest.newBuilder()
                 .setKey(EtcdKeyRanges.key(prefix))
                 .setRangeEnd(EtcdKeyRanges.prefixEnd(prefix))
                 .setStartRevision(nextRevision)
                 .setPrevKv(true)
                 .build();
+    }
+
+    /**
+     * Returns whether the member that has confirmed this watch lacks revisions that were delivered.
+     * It may only lag, or the store may have returned from an older copy.
+     */
+    boolean isAheadOf(WatchResponse created) {
+        return resumed && nextRevision - 1 > created.getHeader().getRevision();
     }
 
     /** Passes a response to the listener. Returns false if the watch has ended. */
@@ -42,6 +54,11 @@ final class EtcdWatch {
         }
         if (response.getCanceled()) {
             listener.failed(cause(response));
+            return false;
+        }
+        if (response.getCreated()) {
+            listener.failed(
+                    StoreException.unavailable("the store's member is behind this watch", null));
             return false;
         }
         if (response.getEventsCount() == 0) {

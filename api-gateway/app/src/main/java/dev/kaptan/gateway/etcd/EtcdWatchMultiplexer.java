@@ -84,9 +84,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
 
     synchronized void requestProgress() {
         if (current != null && current.alive) {
-            current.send(
-                    WatchRequest.newBuilder()
-                            .setProgressRequest(WatchProgressRequest.getDefaultInstance()));
+            current.requestProgress();
         } else {
             progressRequested = true;
         }
@@ -118,7 +116,6 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         streamSession.requests = stub.watch(streamSession);
         watches.forEach(streamSession::create);
         if (progressRequested) {
-            progressRequested = false;
             requestProgress();
         }
     }
@@ -151,6 +148,11 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         private final Queue<EtcdWatch> unconfirmed = new ArrayDeque<>();
 
         private final Duration pause;
+
+        /** How long the progress request in flight may take; null if there is none. */
+        private @Nullable Duration progressPatience;
+
+        private long progressSentAt;
         private boolean responded;
         private boolean alive = true;
         private @Nullable StreamObserver<WatchRequest> requests;
@@ -161,6 +163,28 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
 
         private Duration nextBackoff() {
             return responded ? INITIAL_BACKOFF : Backoff.doubled(pause, MAX_BACKOFF);
+        }
+
+        /**
+         * Keeps one request in flight, because each response goes to every watch, and would delay a
+         * stream that is behind even more. etcd drops a request while a watch catches up, so one
+         * without a response is repeated, with backoff.
+         */
+        void requestProgress() {
+            long now = System.nanoTime();
+            if (progressPatience != null && now - progressSentAt < progressPatience.toNanos()) {
+                progressRequested = true;
+                return;
+            }
+            progressPatience =
+                    progressPatience == null
+                            ? INITIAL_BACKOFF
+                            : Backoff.doubled(progressPatience, MAX_BACKOFF);
+            progressSentAt = now;
+            progressRequested = false;
+            send(
+                    WatchRequest.newBuilder()
+                            .setProgressRequest(WatchProgressRequest.getDefaultInstance()));
         }
 
         void create(EtcdWatch watch) {
@@ -213,6 +237,10 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
                     return confirm(response);
                 }
                 if (response.getWatchId() == WHOLE_STREAM) {
+                    progressPatience = null;
+                    if (progressRequested) {
+                        requestProgress();
+                    }
                     return new ArrayList<>(byId.values());
                 }
                 var watch = byId.get(response.getWatchId());
@@ -226,6 +254,10 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
             if (watch.cancelled) {
                 cancel(response.getWatchId());
                 return List.of();
+            }
+            if (!response.getCanceled() && watch.isAheadOf(response)) {
+                cancel(response.getWatchId());
+                return List.of(watch);
             }
             return response.getCanceled() ? List.of(watch) : List.of();
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * Runs a real etcd on loopback: the one on the PATH, or the 3.5 that {@code
  * tools/install-test-tools} unpacks.
  */
-final class EtcdProcess implements AutoCloseable {
+public final class EtcdProcess implements AutoCloseable {
 
     private final Path binary;
     private final Path data;
@@ -43,7 +43,7 @@ final class EtcdProcess implements AutoCloseable {
         process = start();
     }
 
-    static EtcdProcess ofVersion35(Path data) throws IOException {
+    public static EtcdProcess ofVersion35(Path data) throws IOException {
         return new EtcdProcess(version35(), data, List.of());
     }
 
@@ -69,7 +69,7 @@ final class EtcdProcess implements AutoCloseable {
         return onPath().isPresent();
     }
 
-    static boolean version35Installed() {
+    public static boolean version35Installed() {
         return Files.isExecutable(version35());
     }
 
@@ -87,7 +87,7 @@ final class EtcdProcess implements AutoCloseable {
                 .findFirst();
     }
 
-    EtcdEndpoints endpoints() {
+    public EtcdEndpoints endpoints() {
         return new EtcdEndpoints(List.of(uri()), null);
     }
 
@@ -102,11 +102,11 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /** Restarts the process after {@link #kill}. */
-    void restart() throws IOException {
+    public void restart() throws IOException {
         process = start();
     }
 
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly();
         if (!process.waitFor(10, TimeUnit.SECONDS)) {
             throw new IllegalStateException("etcd does not die");

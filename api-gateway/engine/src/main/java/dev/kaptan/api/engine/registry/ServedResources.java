@@ -122,7 +122,7 @@ public final class ServedResources {
 
     /** Returns the names of the resources whose caches have not synced yet. */
     public List<String> unsynced() {
-        return warmed().filter(resource -> !resource.cache().ready())
+        return warmed().filter(resource -> !resource.cache().isSynced())
                 .map(resource -> resource.kind().qualifiedResource())
                 .toList();
     }

@@ -23,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The objects under one key prefix of the store, with one cache for all versions that serve them.
@@ -215,24 +216,26 @@ final class StoredResource implements AutoCloseable {
 
     WriteOutcome put(String key, byte[] json, long expected) {
         byte[] value = storage.values().seal(resource, key, json);
-        return recordWrite(
+        return write(() ->
                 versions.getFirst().kind().equals("Event")
                         ? storage.store().putExpiring(key, value, expected, EVENT_TTL.toSeconds())
                         : storage.store().put(key, value, expected));
     }
 
     WriteOutcome delete(String key, long expected) {
-        return recordWrite(storage.store().delete(key, expected));
+        return write(() -> storage.store().delete(key, expected));
     }
 
     /**
      * Reports a successful write's revision to the cache, if the cache has started. Otherwise the
      * cache's initial list will include the write.
      */
-    private WriteOutcome recordWrite(WriteOutcome outcome) {
+    private WriteOutcome write(Supplier<WriteOutcome> write) {
+        long before = storage.barrier().newestSeen();
+        WriteOutcome outcome = write.get();
         WatchCache started = cache;
         if (outcome instanceof WriteOutcome.Done(long revision)) {
-            storage.barrier().observe(revision);
+            storage.barrier().observe(before, revision);
             if (started != null) {
                 started.recordWrite(revision);
             }

@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.storage.cache.CacheWatcher;
 import dev.kaptan.api.engine.storage.cache.CacheWatcher.DeliveredEvent;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.WatchEventType;
+import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,12 @@ final class WatchStream {
                 nextBookmark = now + BOOKMARK_NANOS;
             }
             write(cacheWatcher.poll(Math.min(end, nextBookmark) - now), sink);
+        }
+        if (cacheWatcher.isExpired()) {
+            send(
+                    encoder.error(ApiException.expired("the store has lost revisions").status()),
+                    sink);
+            sink.flush();
         }
         bookmark(sink);
     }

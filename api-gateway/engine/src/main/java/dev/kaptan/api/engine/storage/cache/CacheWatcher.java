@@ -41,6 +41,7 @@ public final class CacheWatcher implements AutoCloseable {
     private final ArrayDeque<QueuedEvent> queue = new ArrayDeque<>();
     private @Nullable CacheSnapshot initial;
     private boolean ended;
+    private volatile boolean expired;
 
     /**
      * Creates a watcher.
@@ -191,6 +192,16 @@ public final class CacheWatcher implements AutoCloseable {
     public long caughtUpTo() {
         return cache.withRevision(
                 (LongSupplier revision) -> idle() && !ended() ? revision.getAsLong() : 0L);
+    }
+
+    /** Ends the watch so that its client lists again, instead of resuming. */
+    void expire() {
+        expired = true;
+        end();
+    }
+
+    public boolean isExpired() {
+        return expired;
     }
 
     /** Stops accepting events. Queued events are still delivered. */

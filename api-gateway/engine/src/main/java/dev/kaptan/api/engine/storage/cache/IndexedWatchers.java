@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Indexes watchers so that an event is offered only to those that may match it. For example, a Pod
@@ -90,12 +91,15 @@ final class IndexedWatchers {
 
     /** Terminates the watchers whose next event is at or before this revision. */
     void terminateIfBehind(long revision) {
-        buckets.values()
-                .forEach(members -> members.forEach(member -> member.terminateIfBehind(revision)));
+        forEach(member -> member.terminateIfBehind(revision));
+    }
+
+    void forEach(Consumer<CacheWatcher> action) {
+        buckets.values().forEach(members -> members.forEach(action));
     }
 
     void endAll() {
-        buckets.values().forEach(members -> members.forEach(CacheWatcher::end));
+        forEach(CacheWatcher::end);
         buckets.clear();
     }
 }

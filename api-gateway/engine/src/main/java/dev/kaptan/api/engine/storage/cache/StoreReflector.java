@@ -40,6 +40,13 @@ final class StoreReflector implements AutoCloseable {
         void apply(long revision, List<Event> events);
 
         void progressed(long revision);
+
+        /**
+         * Called before each attempt to watch again, without a lock.
+         *
+         * @throws StoreException to try later
+         */
+        default void resuming() {}
     }
 
     private final KeyValueStore store;
@@ -67,13 +74,18 @@ final class StoreReflector implements AutoCloseable {
         return pages;
     }
 
-    /** Lists again in the background, unless the watch is reconnecting already. */
-    synchronized void relist() {
+    /**
+     * Lists again in the background.
+     *
+     * @param discard runs while no list is in progress
+     */
+    synchronized void relist(String reason, Runnable discard) {
+        listed = false;
         var current = listener;
-        if (current != null && !current.ended) {
-            listed = false;
-            current.failed(StoreException.unavailable("an encryption key was added", null));
+        if (current != null) {
+            current.failed(StoreException.unavailable(reason, null));
         }
+        discard.run();
     }
 
     private void connect() {
@@ -91,20 +103,29 @@ final class StoreReflector implements AutoCloseable {
         return pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
     }
 
-    private synchronized boolean tryConnect() {
+    private boolean tryConnect() {
         try {
-            if (!listed) {
-                list();
-                listed = true;
+            if (listed) {
+                changeSink.resuming();
             }
-            var fresh = new WatchListener();
-            watch = store.watch(prefix, changeSink.revision() + 1, fresh);
-            listener = fresh;
+            listAndWatch();
             return true;
         } catch (StoreException e) {
             failures++;
             LOG.debug("Failed to start the watch of {}: {}", prefix, e.getMessage());
             return false;
+        }
+    }
+
+    private synchronized void listAndWatch() {
+        if (!listed) {
+            list();
+            listed = true;
+        }
+        if (!closed) {
+            var fresh = new WatchListener();
+            watch = store.watch(prefix, changeSink.revision() + 1, fresh);
+            listener = fresh;
         }
     }
 
@@ -184,7 +205,7 @@ final class StoreReflector implements AutoCloseable {
         }
 
         @Override
-        public void failed(StoreException cause) {
+        public synchronized void failed(StoreException cause) {
             if (ended || closed) {
                 return;
             }

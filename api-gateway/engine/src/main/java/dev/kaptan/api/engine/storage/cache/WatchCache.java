@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -58,6 +59,9 @@ public final class WatchCache implements AutoCloseable {
     /** The revision of the first list. */
     private volatile long firstRevision;
 
+    /** A revision that the store had, and that a request has waited for in vain. */
+    private volatile long overdue;
+
     private boolean closed;
     private WatchEventHistory window = new WatchEventHistory(0);
 
@@ -96,6 +100,7 @@ public final class WatchCache implements AutoCloseable {
             EntryDecoder decoder,
             LongSupplier nanoClock) {
         var cache = new WatchCache(store, barrier, memory, prefix, decoder, nanoClock);
+        barrier.add(cache);
         cache.feed.start();
         return cache;
     }
@@ -107,12 +112,7 @@ public final class WatchCache implements AutoCloseable {
 
     /** Records a write by this process, for {@link #withOwnWrites}. */
     public void recordWrite(long newest) {
-        lock.lock();
-        try {
-            written = Math.max(written, newest);
-        } finally {
-            lock.unlock();
-        }
+        locked(() -> written = Math.max(written, newest));
     }
 
     /**
@@ -158,15 +158,13 @@ public final class WatchCache implements AutoCloseable {
     }
 
     private @Nullable CachedObject getIfReached(String key, long targetRevision) {
-        CacheSnapshot state;
-        lock.lock();
-        try {
-            if (closed || newestEvent < written) {
-                return null;
-            }
-            state = new CacheSnapshot(revision, objects);
-        } finally {
-            lock.unlock();
+        var state =
+                locked(() ->
+                        closed || newestEvent < written
+                                ? null
+                                : new CacheSnapshot(revision, objects));
+        if (state == null) {
+            return null;
         }
         if (state.revision() >= targetRevision) {
             return state.get(key);
@@ -182,13 +180,10 @@ public final class WatchCache implements AutoCloseable {
      *     ServiceUnavailable if the cache is closed
      */
     public CacheSnapshot notOlderThan(long targetRevision) {
-        lock.lock();
-        try {
+        return locked(() -> {
             await(targetRevision);
             return new CacheSnapshot(revision, objects);
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /**
@@ -226,7 +221,7 @@ public final class WatchCache implements AutoCloseable {
         Entry entry = undecryptable.firstIn(selection);
         if (entry != null) {
             decoder.decode(entry); // throws while the key is missing
-            feed.relist();
+            feed.relist("an encryption key was added", () -> {});
             throw ApiException.timeout("an encryption key was added", RETRY_AFTER_SECONDS);
         }
     }
@@ -238,12 +233,28 @@ public final class WatchCache implements AutoCloseable {
 
     /** Returns whether the initial list has completed. */
     public boolean ready() {
-        lock.lock();
-        try {
-            return revision > 0;
-        } finally {
-            lock.unlock();
+        return locked(() -> revision > 0);
+    }
+
+    /** Returns whether it is ready, and has not fallen so far behind that requests time out. */
+    public boolean isSynced() {
+        boolean behind = locked(() -> revision < overdue);
+        if (behind) {
+            store.requestProgress();
         }
+        return !behind && ready();
+    }
+
+    /** Forgets a history that the store has lost. Requests wait for the next list. */
+    void reset() {
+        feed.relist(
+                "the store has lost revisions",
+                () ->
+                        locked(() -> {
+                            indexedWatchers.forEach(CacheWatcher::expire);
+                            written = firstRevision = overdue = 0;
+                            return revision = 0;
+                        }));
     }
 
     /**
@@ -261,15 +272,23 @@ public final class WatchCache implements AutoCloseable {
                 pages = feed.pages();
                 deadline = now + FRESHNESS_TIMEOUT.toNanos();
             }
-            if (now - deadline > 0 && revision > 0 && !late && storeHasReached(targetRevision)) {
+            if (now - deadline > 0
+                    && revision > 0
+                    && !late
+                    && unlocked(barrier::read) >= targetRevision) {
                 late = true;
                 deadline = now + MAX_CACHE_LAG.toNanos();
             } else if (now - deadline > 0) {
+                overdue = late ? targetRevision : overdue;
                 throw ApiException.tooLargeResourceVersion(
                         targetRevision, revision, RETRY_AFTER_SECONDS);
             }
             if (!sleepUntilAdvanced() && revision > 0) {
-                requestProgress();
+                // Asks again, in case a failed connection lost a notification.
+                unlocked(() -> {
+                    store.requestProgress();
+                    return 0;
+                });
             }
             requireOpen();
         }
@@ -292,21 +311,20 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
-    /** Returns whether the store has reached the revision, releasing the lock during the call. */
-    private boolean storeHasReached(long targetRevision) {
-        lock.unlock();
+    private <T extends @Nullable Object> T locked(Supplier<T> action) {
+        lock.lock();
         try {
-            return barrier.read() >= targetRevision;
+            return action.get();
         } finally {
-            lock.lock();
+            lock.unlock();
         }
     }
 
-    /** Asks again, in case a failed connection lost a notification. Releases the lock meanwhile. */
-    private void requestProgress() {
+    /** Calls the store, releasing the lock meanwhile. */
+    private long unlocked(LongSupplier call) {
         lock.unlock();
         try {
-            store.requestProgress();
+            return call.getAsLong();
         } finally {
             lock.lock();
         }
@@ -319,34 +337,28 @@ public final class WatchCache implements AutoCloseable {
      * @throws ApiException Expired if the revision is no longer retained
      */
     public CacheWatcher watch(ObjectSelection selection, long after) {
-        any();
-        lock.lock();
-        try {
+        return locked(() -> {
+            await(1);
             long start = after == 0 ? newestEvent : after;
-            if (start < window.oldest()) {
+            if (start < window.oldest() || (start > revision && start <= barrier.discardedUpTo())) {
                 throw ApiException.tooOldResourceVersion(start, window.oldest());
             }
             var cacheWatcher = new CacheWatcher(this, selection, null, start);
             cacheWatcher.backlog(window.since(start));
             indexedWatchers.add(cacheWatcher);
             return cacheWatcher;
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Starts a watch that first sends a state at least as new as the given revision. */
     public CacheWatcher watchWithState(ObjectSelection selection, long notOlderThan) {
-        lock.lock();
-        try {
+        return locked(() -> {
             await(Math.max(1, notOlderThan));
             var state = new CacheSnapshot(revision, objects);
             var cacheWatcher = new CacheWatcher(this, selection, state, newestEvent);
             indexedWatchers.add(cacheWatcher);
             return cacheWatcher;
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Returns the store's current revision, and has the cache catch up with it. */
@@ -373,16 +385,12 @@ public final class WatchCache implements AutoCloseable {
      * events.
      */
     long withRevision(ToLongFunction<LongSupplier> function) {
-        lock.lock();
-        try {
-            return function.applyAsLong(() -> revision);
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> function.applyAsLong(() -> revision));
     }
 
     @Override
     public void close() {
+        barrier.remove(this);
         feed.close();
         lock.lock();
         try {
@@ -492,8 +500,15 @@ public final class WatchCache implements AutoCloseable {
             }
         }
 
+        /** The store may be another than before. */
+        @Override
+        public void resuming() {
+            barrier.read();
+        }
+
         private void advance(long reached) {
             revision = reached;
+            barrier.observe(reached);
             advanced.signalAll();
         }
     }
