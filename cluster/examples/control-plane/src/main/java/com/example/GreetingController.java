@@ -23,11 +23,10 @@ public class GreetingController implements ControllerPlugin {
         return context.controllerFor(
                 Greeting.class,
                 key -> {
-                    var cached = greetings.get(key); // shared with other controllers, so read-only
-                    if (cached != null) {
-                        var greeting = context.client().getKubernetesSerialization().clone(cached);
+                    var greeting = greetings.get(key);
+                    if (greeting != null) {
                         greeting.setStatus(
-                                new Greeting.Status("Hello, " + cached.getSpec().who() + "!"));
+                                new Greeting.Status("Hello, " + greeting.getSpec().who() + "!"));
                         context.client().resource(greeting).updateStatus();
                     }
                     return ReconcileResult.done();

@@ -1,5 +1,6 @@
 package dev.kaptan.controller.plugin;
 
+import dev.kaptan.client.cache.CopyingLister;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.WatchedResource;
@@ -50,7 +51,7 @@ final class PluginContext implements ControllerContext {
 
     @Override
     public <T extends HasMetadata> Lister<T> lister(Class<T> type) {
-        return informer(type).store();
+        return new CopyingLister<>(informer(type).store());
     }
 
     /** Returns an informer that lists again whenever the resource's CRD changes. */

@@ -1,5 +1,6 @@
 package dev.kaptan.controller.plugin;
 
+import dev.kaptan.client.cache.CopyingLister;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
@@ -114,7 +115,10 @@ final class PluginController implements dev.kaptan.plugin.controller.Controller 
                             for (T state : states) {
                                 guard.call(
                                                 key.toString(),
-                                                () -> List.<ObjectKey>copyOf(mapper.apply(state)))
+                                                () ->
+                                                        List.<ObjectKey>copyOf(
+                                                                mapper.apply(
+                                                                        CopyingLister.copy(state))))
                                         .forEach(this::enqueue);
                             }
                             pending.computeIfPresent(

@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.client.cache.CopyingLister;
 import dev.kaptan.plugin.cache.Lister;
 import dev.kaptan.plugin.scheduler.BindPlugin;
 import dev.kaptan.plugin.scheduler.ClusterEvent;
@@ -62,7 +63,15 @@ public final class GuardedPlugin
         this.name = plugin.name();
         this.guard = new PluginGuard(name, plugin.timeout());
         new PluginGuard(name, INITIALIZE_TIMEOUT)
-                .run("", () -> plugin.initialize(new PluginHandle(client, pods, nodes, waiting)));
+                .run(
+                        "",
+                        () ->
+                                plugin.initialize(
+                                        new PluginHandle(
+                                                client,
+                                                new CopyingLister<>(pods),
+                                                new CopyingLister<>(nodes),
+                                                waiting)));
         this.requeueOn =
                 plugin instanceof FilterPlugin filter ? Set.copyOf(filter.requeueOn()) : Set.of();
         this.dependsOnPods = plugin instanceof FilterPlugin filter && filter.dependsOnPods();

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +148,7 @@ public final class CachedNode implements NodeInfo {
 
     @Override
     public List<CachedPod> pods() {
-        return Arrays.asList(pods);
+        return Collections.unmodifiableList(Arrays.asList(pods));
     }
 
     public int podCount() {

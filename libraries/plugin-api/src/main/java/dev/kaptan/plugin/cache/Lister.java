@@ -11,8 +11,8 @@ import java.util.List;
  * Reads the informer cache of a resource, like client-go's listers. It is thread-safe and makes no
  * API requests.
  *
- * <p>The cache lags behind the server. Its objects are shared with other controllers: copy an
- * object before you change it.
+ * <p>The cache lags behind the server. A plugin gets a new copy of each object from each call, and
+ * may change it.
  *
  * @param <T> the fabric8 model class
  */

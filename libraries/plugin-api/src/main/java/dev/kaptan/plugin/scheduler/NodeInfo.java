@@ -17,8 +17,8 @@ public interface NodeInfo {
     Map<String, String> labels();
 
     /**
-     * Returns the Pods on the Node, including those that are still being bound. The list must not
-     * be modified.
+     * Returns the Pods on the Node, including those that are still being bound, as an unmodifiable
+     * list.
      */
     List<? extends PodInfo> pods();
 
