@@ -5,7 +5,6 @@ import dev.kaptan.state.EmbeddedMember;
 import dev.kaptan.state.InvalidSettingException;
 import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.node.StorageEngine;
-import dev.kaptan.state.postgres.DuplicateInstanceNameException;
 import dev.kaptan.state.postgres.PostgresEngine;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,17 +42,12 @@ public final class PersistentStores {
     /**
      * Opens or creates a store in a schema of a PostgreSQL database. The caller closes it.
      *
-     * @throws IllegalArgumentException with one line, if the database is unusable, or another
-     *     application uses the schema
+     * @throws IllegalArgumentException with one line, if the database is unusable
      */
     public static KeyValueStore inDatabase(
             DataSource database, String schema, MeterRegistry meters) {
         try {
             return open(PostgresEngine.of(database, schema), meters);
-        } catch (DuplicateInstanceNameException e) {
-            throw new IllegalArgumentException(
-                    "another application keeps its cluster in the schema %s: stop it, or choose another schema"
-                            .formatted(schema));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot keep the cluster in the DataSource: " + e.getMessage());

@@ -1,6 +1,8 @@
 package dev.kaptan.state.postgres;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
 import java.lang.reflect.InvocationTargetException;
@@ -8,18 +10,33 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
 /**
- * Connections of an application's {@link DataSource}. Each gets the store's settings while it is
- * borrowed, and returns to the application with the settings that it had.
+ * Connections of an application's {@link DataSource}, which the store keeps while it runs. If it
+ * borrowed one for each call, it would wait for the transactions that wait for it. Each has the
+ * store's settings, and returns to the application with the settings that it had.
  */
 final class BorrowedConnections extends AbstractDataSource implements DatabaseConnections {
+
+    /** One for the session, one for appends, and one for the short queries beside them. */
+    private static final int RESERVED = 3;
+
+    private static final Duration RESERVE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration IDLE_WAIT = Duration.ofSeconds(2);
+    private static final Duration REPLACE_PAUSE = Duration.ofMillis(200);
+    private static final Logger LOG = LoggerFactory.getLogger(BorrowedConnections.class);
 
     private static final List<String> SETTINGS =
             List.of(
@@ -41,12 +58,61 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
     private final List<String> values;
     private final int socketTimeoutMillis;
 
-    BorrowedConnections(DataSource application, PostgresSettings settings) {
+    private final BlockingQueue<Loan> idle = new LinkedBlockingQueue<>();
+    private volatile boolean closed;
+
+    /**
+     * @throws SQLException if the database is unusable, or the pool would have no connection left
+     */
+    BorrowedConnections(DataSource application, PostgresSettings settings) throws SQLException {
         this.application = application;
         var timeout = Long.toString(settings.requestTimeout().toMillis());
         // An acknowledged write must survive a crash, even if the application's own need not.
         values = List.of(settings.schema(), timeout, timeout, "on", "read committed");
         socketTimeoutMillis = Math.toIntExact(settings.requestTimeout().plusSeconds(2).toMillis());
+        idle.add(borrow());
+        for (int count = 1; count <= RESERVED; count++) {
+            reserveAnother(count);
+        }
+        idle.remove().giveBack();
+    }
+
+    private void reserveAnother(int count) throws SQLException {
+        try {
+            if (borrowInBackground().join(RESERVE_TIMEOUT)) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        close();
+        throw new SQLException(
+                "the pool has %d connections, and needs at least %d: Kaptan keeps %d of them"
+                        .formatted(count, RESERVED + 1, RESERVED));
+    }
+
+    /** Waits for the pool on another thread, because its timeout is longer than a request's. */
+    private Thread borrowInBackground() {
+        return Thread.ofVirtual()
+                .name("state-connection")
+                .start(() -> {
+                    while (!closed) {
+                        try {
+                            keep(borrow());
+                            return;
+                        } catch (SQLException | RuntimeException e) {
+                            LOG.debug("the pool has no connection yet", e);
+                            LockSupport.parkNanos(REPLACE_PAUSE.toNanos());
+                        }
+                    }
+                });
+    }
+
+    private void keep(Loan loan) {
+        idle.add(loan);
+        if (closed) {
+            close();
+        }
     }
 
     @Override
@@ -56,7 +122,7 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
 
     @Override
     public Connection getConnection() throws SQLException {
-        return borrow(false);
+        return new Use(take(), false).proxy();
     }
 
     @Override
@@ -66,10 +132,22 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
 
     @Override
     public Connection openSession() throws SQLException {
-        return borrow(true);
+        return new Use(take(), true).proxy();
     }
 
-    private Connection borrow(boolean session) throws SQLException {
+    private Loan take() throws SQLException {
+        try {
+            var loan = idle.poll(IDLE_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+            if (loan != null) {
+                return loan;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new SQLTransientConnectionException("there is no connection to the database");
+    }
+
+    private Loan borrow() throws SQLException {
         var connection = application.getConnection();
         try {
             var product = connection.getMetaData().getDatabaseProductName();
@@ -77,34 +155,27 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
                 throw new SQLException(
                         "the database is %s, and only PostgreSQL is supported".formatted(product));
             }
-            return new Loan(connection, session).proxy();
+            return new Loan(connection);
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
         }
     }
 
-    private final class Loan {
-
-        private final Connection connection;
+    /** One use of a kept connection, which ends when the proxy is closed. */
+    private final class Use {
+        private final Loan loan;
         private final boolean session;
-        private final boolean autoCommit;
-        private final int networkTimeout;
-        private final List<String> earlier;
-        private boolean returned;
+        private boolean failed;
+        private boolean ended;
 
-        Loan(Connection connection, boolean session) throws SQLException {
-            this.connection = connection;
+        Use(Loan loan, boolean session) {
+            this.loan = loan;
             this.session = session;
-            autoCommit = connection.getAutoCommit();
-            networkTimeout = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, socketTimeoutMillis);
-            connection.setAutoCommit(true);
-            earlier = swap(values);
         }
 
         Connection proxy() {
-            return (Connection) intercept(Connection.class, connection, null);
+            return (Connection) intercept(Connection.class, loan.connection, null);
         }
 
         /**
@@ -123,7 +194,7 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
                             return owner;
                         }
                         if (name.equals("close") && owner == null) {
-                            giveBack();
+                            end();
                             return null;
                         }
                         try {
@@ -132,9 +203,59 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
                                     ? intercept(method.getReturnType(), result, proxy)
                                     : result;
                         } catch (InvocationTargetException e) {
+                            failed = true;
                             throw e.getTargetException();
                         }
                     });
+        }
+
+        /** After an error, the connection may be broken or within a transaction. */
+        private void end() {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            if ((session || failed) && !loan.reset(values)) {
+                loan.giveBack();
+                borrowInBackground();
+            } else {
+                keep(loan);
+            }
+        }
+    }
+
+    /** A connection from its borrowing to its return. */
+    private final class Loan {
+        private final Connection connection;
+        private final boolean autoCommit;
+        private final int networkTimeout;
+        private final List<String> earlier;
+
+        Loan(Connection connection) throws SQLException {
+            this.connection = connection;
+            autoCommit = connection.getAutoCommit();
+            networkTimeout = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(Runnable::run, socketTimeoutMillis);
+            connection.setAutoCommit(true);
+            earlier = swap(values);
+        }
+
+        /** Ends all state of the session. Returns false if the connection is broken. */
+        boolean reset(List<String> settings) {
+            try {
+                if (!connection.getAutoCommit()) {
+                    connection.rollback();
+                    connection.setAutoCommit(true);
+                }
+                try (var statement = connection.createStatement()) {
+                    statement.execute(END_SESSION);
+                }
+                swap(settings);
+                return true;
+            } catch (SQLException e) {
+                LOG.debug("a connection is broken", e);
+                return false;
+            }
         }
 
         private List<String> swap(List<String> wanted) throws SQLException {
@@ -153,38 +274,26 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
             }
         }
 
-        private void giveBack() throws SQLException {
-            if (returned) {
-                return;
-            }
-            returned = true;
+        void giveBack() {
             try (connection) {
-                try {
-                    restore();
-                } catch (SQLException e) {
+                if (reset(earlier)) {
+                    connection.setAutoCommit(autoCommit);
+                    connection.setNetworkTimeout(Runnable::run, networkTimeout);
+                } else {
                     connection.abort(Runnable::run); // the application must never get our settings
-                    throw e;
                 }
+            } catch (SQLException e) {
+                LOG.debug("failed to close a broken connection", e);
             }
-        }
-
-        private void restore() throws SQLException {
-            if (!connection.getAutoCommit()) {
-                connection.rollback();
-                connection.setAutoCommit(true);
-            }
-            if (session) {
-                try (var statement = connection.createStatement()) {
-                    statement.execute(END_SESSION);
-                }
-            }
-            swap(earlier);
-            connection.setAutoCommit(autoCommit);
-            connection.setNetworkTimeout(Runnable::run, networkTimeout);
         }
     }
 
-    /** The application closes its {@code DataSource}. */
+    /** Returns the connections, each once its use has ended. The application closes its pool. */
     @Override
-    public void close() {}
+    public void close() {
+        closed = true;
+        for (var loan = idle.poll(); loan != null; loan = idle.poll()) {
+            loan.giveBack();
+        }
+    }
 }

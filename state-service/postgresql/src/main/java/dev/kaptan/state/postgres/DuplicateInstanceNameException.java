@@ -3,7 +3,7 @@ package dev.kaptan.state.postgres;
 import java.io.IOException;
 
 /** Thrown when another instance on the same schema uses this instance's name. */
-public final class DuplicateInstanceNameException extends IOException {
+final class DuplicateInstanceNameException extends IOException {
 
     private static final long serialVersionUID = 1L;
 

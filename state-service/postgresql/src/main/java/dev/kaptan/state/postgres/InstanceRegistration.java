@@ -23,7 +23,16 @@ final class InstanceRegistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceRegistration.class);
 
     /** An instance is considered gone after this many intervals without a heartbeat. */
-    private static final int MAX_MISSED_HEARTBEATS = 5;
+    static final int MAX_MISSED_HEARTBEATS = 5;
+
+    /** The halves of a lock's ID are in two columns. A role may end only its own sessions. */
+    private static final String END_SESSION_WITH_LOCK =
+            """
+            SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
+            WHERE locktype = 'advisory' AND (classid::bigint << 32 | objid::bigint) = ?
+                AND datname = current_database() AND usename = session_user
+                AND pid <> pg_backend_pid()
+            """;
 
     private final Connection connection;
     private final JdbcClient jdbc;
@@ -43,12 +52,22 @@ final class InstanceRegistration implements AutoCloseable {
         this.connection = database.openSession();
         this.jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
         // Commit heartbeats asynchronously. If a crash loses one, the next one replaces it.
-        jdbc.sql("SET synchronous_commit = off").update();
+        try {
+            jdbc.sql("SET synchronous_commit = off").update();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
     }
 
     /** Claims this instance's name. Returns false if another session holds it. */
     boolean claimName() {
-        return tryLock("member/" + database.settings().name());
+        fenceSilentInstances();
+        return tryLock(nameLock(database.settings().name()));
+    }
+
+    private static String nameLock(String name) {
+        return "member/" + name;
     }
 
     void listen() {
@@ -73,11 +92,9 @@ final class InstanceRegistration implements AutoCloseable {
                         """)
                 .params(self.id(), database.settings().name(), database.settings().address())
                 .update();
+        fenceSilentInstances();
         if (!isLeader && tryLock("leader")) {
             becomeLeader();
-        }
-        if (isLeader) {
-            removeStaleMembers();
         }
         var cluster = clusters.read();
         return new PostgresClusterStatus(
@@ -114,11 +131,22 @@ final class InstanceRegistration implements AutoCloseable {
         LOG.info("became leader of the instances on schema {}", database.settings().schema());
     }
 
-    private void removeStaleMembers() {
-        var limit = database.settings().pollInterval().multipliedBy(MAX_MISSED_HEARTBEATS);
-        jdbc.sql("DELETE FROM member WHERE seen < now() - ? * interval '1 millisecond'")
-                .param(limit.toMillis())
-                .update();
+    /**
+     * Ends the sessions of instances without a heartbeat. The database would keep that of a lost
+     * host, with its locks, until TCP gives up after two hours.
+     */
+    private void fenceSilentInstances() {
+        var silent = " FROM member WHERE seen < now() - ? * interval '1 millisecond'";
+        long limit =
+                database.settings().pollInterval().multipliedBy(MAX_MISSED_HEARTBEATS).toMillis();
+        for (var name : jdbc.sql("SELECT name" + silent).param(limit).query(String.class).list()) {
+            LOG.warn("the instance {} has fallen silent: ending its session", name);
+            jdbc.sql(END_SESSION_WITH_LOCK)
+                    .param(database.advisoryLockId(nameLock(name)))
+                    .query()
+                    .listOfRows();
+            jdbc.sql("DELETE" + silent + " AND name = ?").params(limit, name).update();
+        }
     }
 
     private boolean tryLock(String name) {

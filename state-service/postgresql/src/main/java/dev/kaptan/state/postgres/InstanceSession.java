@@ -21,12 +21,6 @@ final class InstanceSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstanceSession.class);
 
-    /**
-     * How long to wait for the lock on this instance's name, which the session of a killed
-     * predecessor may still hold.
-     */
-    private static final Duration NAME_CLAIM_TIMEOUT = Duration.ofSeconds(3);
-
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final PostgresDatabase database;
@@ -61,7 +55,11 @@ final class InstanceSession implements AutoCloseable {
     void join() throws SQLException, DuplicateInstanceNameException {
         var instanceRegistration = new InstanceRegistration(database, self);
         try {
-            for (long wait = NAME_CLAIM_TIMEOUT.toMillis();
+            // The session of a lost predecessor holds the name until it counts as silent.
+            long patience =
+                    database.settings().pollInterval().toMillis()
+                            * (InstanceRegistration.MAX_MISSED_HEARTBEATS + 1);
+            for (long wait = patience;
                     !instanceRegistration.claimName();
                     wait -= PAUSE.toMillis()) {
                 if (wait <= 0) {

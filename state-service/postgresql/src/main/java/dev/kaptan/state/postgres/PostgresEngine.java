@@ -10,6 +10,7 @@ import org.springframework.transaction.TransactionException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.UUID;
 
 import javax.sql.DataSource;
 
@@ -27,8 +28,7 @@ public record PostgresEngine(PostgresSettings settings, @Nullable DataSource bor
     }
 
     /**
-     * Returns the engine for the database of an application. Its instance has a fixed name, so only
-     * one application at a time can use the schema.
+     * Returns the engine for the database of an application, as one of any number of instances.
      *
      * @throws IllegalArgumentException if the schema's name is invalid
      */
@@ -44,7 +44,7 @@ public record PostgresEngine(PostgresSettings settings, @Nullable DataSource bor
                         "",
                         "",
                         schema,
-                        "embedded",
+                        "embedded-" + UUID.randomUUID(),
                         "",
                         Duration.ofSeconds(7),
                         Duration.ofSeconds(1)),
@@ -76,7 +76,7 @@ public record PostgresEngine(PostgresSettings settings, @Nullable DataSource bor
                     borrowed == null
                             ? new OwnConnections(settings)
                             : new BorrowedConnections(borrowed, settings));
-        } catch (RuntimeException e) {
+        } catch (SQLException | RuntimeException e) {
             // Wrap any exception: the pool, Flyway and Spring Data each throw their own types.
             throw new DatabaseException(e);
         }

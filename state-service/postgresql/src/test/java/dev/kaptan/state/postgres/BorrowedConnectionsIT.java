@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import dev.kaptan.testing.Polling;
+
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -26,18 +29,36 @@ class BorrowedConnectionsIT {
         return JdbcClient.create(new SingleConnectionDataSource(connection, true));
     }
 
-    @Test
-    void aConnectionReturnsToTheApplicationAsItWas() throws SQLException {
+    private static HikariDataSource pool(int size) {
         assumeThat(PostgresServer.unavailableReason()).isNull();
-        var settings = PostgresServer.shared().settings("ours", "one");
-        try (var pool = new HikariDataSource()) {
-            pool.setJdbcUrl(settings.url());
-            pool.setUsername(settings.username());
-            pool.setPassword(settings.password());
-            pool.setMaximumPoolSize(1);
-            pool.setConnectionInitSql("SET search_path = shop; SET synchronous_commit = off");
+        var pool = new HikariDataSource();
+        pool.setJdbcUrl(settings().url());
+        pool.setUsername(settings().username());
+        pool.setPassword(settings().password());
+        pool.setMaximumPoolSize(size);
+        pool.setConnectionInitSql("SET search_path = shop; SET synchronous_commit = off");
+        return pool;
+    }
 
-            try (var session = new BorrowedConnections(pool, settings).openSession()) {
+    private static PostgresSettings settings() {
+        return PostgresServer.shared().settings("ours", "one");
+    }
+
+    private static void assertAllAreAsTheyWere(HikariDataSource pool) throws SQLException {
+        Polling.await("the connections")
+                .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+        for (int i = 0; i < pool.getMaximumPoolSize(); i++) {
+            assertThat(jdbc(pool.getConnection()).sql(SESSION).query(String.class).single())
+                    .isEqualTo("shop 0 off 0 0");
+        }
+    }
+
+    @Test
+    void connectionsServeWhileThePoolIsExhaustedAndReturnAsTheyWere() throws SQLException {
+        try (var pool = pool(4)) {
+            try (var borrowed = new BorrowedConnections(pool, settings());
+                    var _ = pool.getConnection();
+                    var session = borrowed.openSession()) {
                 jdbc(session).sql("LISTEN changes").update();
                 jdbc(session).sql("SELECT pg_try_advisory_lock(1)").query(Boolean.class).single();
                 assertThat(jdbc(session).sql(SESSION).query(String.class).single())
@@ -45,20 +66,31 @@ class BorrowedConnectionsIT {
                 session.setAutoCommit(false);
                 assertThatThrownBy(
                         () -> jdbc(session).sql("a transaction that has failed").update());
-            }
 
-            try (var rows =
-                    JdbcClient.create(new BorrowedConnections(pool, settings))
-                            .sql(SESSION)
-                            .query(String.class)
-                            .stream()) {
-                assertThat(rows).containsExactly("ours 20s on 0 0");
+                var queries = JdbcClient.create(borrowed);
+                for (int i = 0; i < 5; i++) {
+                    assertThatThrownBy(() ->
+                            queries.sql("SELECT pg_terminate_backend(pg_backend_pid())")
+                                    .query()
+                                    .singleValue());
+                    try (var rows = queries.sql(SESSION).query(String.class).stream()) {
+                        assertThat(rows).containsExactly("ours 20s on 0 0");
+                    }
+                }
             }
+            assertAllAreAsTheyWere(pool);
+        }
+    }
 
-            try (var returned = pool.getConnection()) {
-                assertThat(jdbc(returned).sql(SESSION).query(String.class).single())
-                        .isEqualTo("shop 0 off 0 0");
-            }
+    @Test
+    @Tag("nightly")
+    void aPoolThatWouldHaveNoConnectionLeftIsRefused() throws SQLException {
+        try (var pool = pool(3)) {
+            assertThatThrownBy(() -> new BorrowedConnections(pool, settings()))
+                    .hasMessage(
+                            "the pool has 3 connections, and needs at least 4: Kaptan keeps 3 of"
+                                    + " them");
+            assertAllAreAsTheyWere(pool);
         }
     }
 }

@@ -18,6 +18,8 @@ import dev.kaptan.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.sql.SQLException;
@@ -129,6 +131,23 @@ class InstancesIT {
         assertThatExceptionOfType(DuplicateInstanceNameException.class)
                 .isThrownBy(() -> start("a"))
                 .withMessage("another instance uses the name 'a'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aLeaderThatFallsSilentIsReplacedUnderAnyName(String successor) throws Exception {
+        try (var network = PostgresServer.shared().newProxy()) {
+            var lost =
+                    TestStoreInstance.start(PostgresServer.settings(network.port(), schema, "a"));
+            started.add(lost);
+            lost.put("/key", "value");
+            network.partition();
+
+            var next = start(successor);
+
+            await(() -> next.log().status().isLeader());
+            next.put("/key", "next");
+        }
     }
 
     @Test

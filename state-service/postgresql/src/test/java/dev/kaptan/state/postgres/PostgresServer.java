@@ -4,10 +4,14 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 
 import dev.kaptan.testing.FreePort;
+import dev.kaptan.testing.PartitioningProxy;
 
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -21,11 +25,10 @@ public final class PostgresServer implements AutoCloseable {
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
 
     private final PostgreSQLContainer container;
-    private final String url;
+    private final int port = FreePort.any();
+    private final String url = url(port);
 
     private PostgresServer() {
-        int port = FreePort.any();
-        url = "jdbc:postgresql://127.0.0.1:" + port + "/kaptan";
         container =
                 new PostgreSQLContainer("postgres:16")
                         .withDatabaseName("kaptan")
@@ -82,9 +85,33 @@ public final class PostgresServer implements AutoCloseable {
         return "test_" + SCHEMAS.incrementAndGet();
     }
 
+    /** Returns a proxy in front of the server. The caller closes it. */
+    public PartitioningProxy newProxy() throws IOException {
+        var loopback = InetAddress.getLoopbackAddress();
+        return new PartitioningProxy(
+                new InetSocketAddress(loopback, 0), new InetSocketAddress(loopback, port));
+    }
+
+    public static String url(int port) {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/kaptan";
+    }
+
+    /** Returns the output of pg_dump. */
+    public String dump() throws IOException, InterruptedException {
+        return container
+                .execInContainer(
+                        "sh", "-c", "PGPASSWORD=secret pg_dump -h 127.0.0.1 -U kaptan kaptan")
+                .getStdout();
+    }
+
     public PostgresSettings settings(String schema, String name) {
+        return settings(port, schema, name);
+    }
+
+    /** Like the other method, with the port of a proxy. */
+    public static PostgresSettings settings(int port, String schema, String name) {
         return new PostgresSettings(
-                url,
+                url(port),
                 "kaptan",
                 "secret",
                 schema,
