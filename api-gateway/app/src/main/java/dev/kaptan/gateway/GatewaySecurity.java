@@ -1,6 +1,7 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
+import dev.kaptan.api.engine.authorization.AddedAuthorizers;
 import dev.kaptan.api.engine.authorization.AuthorizerFactory;
 import dev.kaptan.api.engine.server.Auditor;
 import dev.kaptan.api.engine.storage.ValueTransformer;
@@ -16,13 +17,13 @@ import dev.kaptan.gateway.reload.ConfigReloadMetrics;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.security.AnonymousAccess;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
-import dev.kaptan.gateway.security.SpringSecurityAuthorizer;
 import dev.kaptan.gateway.security.StaticTokenAuthenticator;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookTokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.spring.AuthenticationProviderAdapter;
+import dev.kaptan.plugin.spring.SpringSecurityAuthorizer;
 import dev.kaptan.service.Cleanups;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -163,7 +164,11 @@ final class GatewaySecurity {
             var current =
                     new DerivedValue<>(
                             modes,
-                            order -> new SpringSecurityAuthorizer(order.of(node, rbac), added));
+                            order ->
+                                    AddedAuthorizers.around(
+                                            order.of(node, rbac),
+                                            added,
+                                            SpringSecurityAuthorizer::new));
             return (user, request) -> current.get().authorize(user, request);
         };
     }

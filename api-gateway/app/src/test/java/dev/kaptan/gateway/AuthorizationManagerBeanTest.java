@@ -142,15 +142,15 @@ class AuthorizationManagerBeanTest {
     }
 
     @Test
-    void signInsAndDenialsArePublished() throws Exception {
+    void onlyRejectionsAndDenialsArePublished() throws Exception {
         get(BOB, "/api/v1/nodes/one");
         get("wrong", "/api");
 
         assertThat(gateway.bean(Application.class).events)
                 .containsSubsequence(
-                        "AuthenticationSuccessEvent bob",
                         "denied bob one",
-                        "AuthenticationFailureBadCredentialsEvent system:anonymous");
+                        "AuthenticationFailureBadCredentialsEvent system:anonymous")
+                .doesNotContain("AuthenticationSuccessEvent bob");
     }
 
     @Test

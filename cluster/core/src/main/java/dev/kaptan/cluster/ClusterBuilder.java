@@ -2,9 +2,8 @@ package dev.kaptan.cluster;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.engine.ServedApis;
+import dev.kaptan.api.engine.server.AccessControl;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
-import dev.kaptan.api.engine.server.RequestFilter;
-import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.component.Backend;
 import dev.kaptan.cluster.component.Component;
@@ -18,6 +17,7 @@ import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.Embedding;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
+import dev.kaptan.cluster.memory.PersistentStore;
 import dev.kaptan.cluster.snapshot.ExportedObjects;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugin;
@@ -43,7 +43,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * The settings of a {@link KaptanCluster}. Unless told otherwise, the cluster keeps its state in
@@ -71,9 +70,9 @@ public final class ClusterBuilder {
     private ClusterIpFamily family = ClusterIpFamily.IPV4;
     private @Nullable ExportedObjects exported;
     private Clock clock = Clock.systemUTC();
-    private @Nullable Function<MeterRegistry, KeyValueStore> store;
+    private @Nullable PersistentStore store;
     private @Nullable MeterRegistry meters;
-    private RequestFilter publicPaths = RequestFilter.NONE;
+    private AccessControl access = AccessControl.STANDARD;
     private boolean rbac = true;
     private int port;
     private boolean customResourcesOnly;
@@ -87,21 +86,17 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /**
-     * Keeps all objects in a store that outlives the cluster.
-     *
-     * @param open is called at each start of the API server, which closes the result
-     */
+    /** Keeps all objects in a store that outlives the cluster. */
     @Internal
-    public ClusterBuilder store(Function<MeterRegistry, KeyValueStore> open) {
-        store = open;
+    public ClusterBuilder store(PersistentStore persistent) {
+        store = persistent;
         return this;
     }
 
-    /** Serves files, such as a web UI, before authentication. */
+    /** Changes how the API server admits clients. */
     @Internal
-    public ClusterBuilder publicPaths(RequestFilter filter) {
-        publicPaths = filter;
+    public ClusterBuilder accessControl(AccessControl other) {
+        access = other;
         return this;
     }
 
@@ -368,7 +363,7 @@ public final class ClusterBuilder {
                                         .with(family),
                         Instrumentation.NONE);
         memory.listenOn(port);
-        memory.embed(new Embedding(store, meters, publicPaths));
+        memory.embed(new Embedding(store, meters, access));
         return memory;
     }
 
@@ -378,6 +373,7 @@ public final class ClusterBuilder {
         var clients = new ComponentClients(chosen);
         var components = new ArrayList<>(chosen.apiServer(enabled));
         components.add(clients);
+        int servers = components.size();
         if (selection.needsControllerManager()) {
             components.add(new ControllerManagerComponent(chosen, clients, selection));
         }
@@ -392,6 +388,11 @@ public final class ClusterBuilder {
         if (nodes != null || (store != null && !customResourcesOnly)) {
             components.add(
                     chosen.simulatedNodes(clients, Objects.requireNonNullElse(nodes, 0), kubelets));
+        }
+        var election = chosen.election();
+        if (election != null) {
+            components.subList(servers, components.size()).replaceAll(election::onLeader);
+            components.add(servers, election);
         }
         return components;
     }

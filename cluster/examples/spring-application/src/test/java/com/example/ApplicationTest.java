@@ -30,6 +30,7 @@ class ApplicationTest {
         return SpringApplication.run(
                 Application.class,
                 "--server.port=0",
+                "--KAPTAN_KEY=" + "A".repeat(43),
                 "--spring.datasource.url=" + database.getJdbcUrl(),
                 "--spring.datasource.username=" + database.getUsername(),
                 "--spring.datasource.password=" + database.getPassword());
@@ -48,8 +49,6 @@ class ApplicationTest {
             database.start();
             try (var application = start(database)) {
                 application.getBean(KubernetesClient.class).resource(ANN_MAY_EDIT).create();
-                assertThatThrownBy(() -> start(database).close())
-                        .hasStackTraceContaining("another application keeps its cluster");
             }
 
             try (var application = start(database);

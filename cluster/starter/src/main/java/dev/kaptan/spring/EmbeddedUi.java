@@ -1,17 +1,16 @@
 package dev.kaptan.spring;
 
+import dev.kaptan.api.engine.authorization.AuthorizerFactory;
+import dev.kaptan.api.engine.server.AccessControl;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
-import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.gateway.swagger.SwaggerUiFilter;
 import dev.kaptan.gateway.ui.WebUiFilter;
 import dev.kaptan.gateway.ui.WebUiSessions;
-import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
 import io.fabric8.kubernetes.client.Config;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,18 +21,19 @@ import java.time.Clock;
 import java.util.List;
 
 /** Swagger UI and the web UI on the cluster's HTTPS port, and the tokens of their sessions. */
-final class EmbeddedUi implements TokenAuthenticator {
+final class EmbeddedUi {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedUi.class);
 
     private final WebUiSessions sessions = new WebUiSessions(Clock.systemUTC(), new SecureRandom());
 
-    void applyTo(ClusterBuilder builder) {
+    AccessControl accessControl(AuthorizerFactory authorizer) {
         var webUi = new WebUiFilter(sessions);
         var swaggerUi = new SwaggerUiFilter();
-        builder.authenticator(this)
-                .publicPaths((exchange, api) ->
-                        webUi.filter(exchange, other -> swaggerUi.filter(other, api)));
+        return new AccessControl(
+                (exchange, api) -> webUi.filter(exchange, other -> swaggerUi.filter(other, api)),
+                List.of(sessions::authenticate),
+                authorizer);
     }
 
     /** Opens the port if it is not open yet. */
@@ -48,10 +48,5 @@ final class EmbeddedUi implements TokenAuthenticator {
             cluster.close();
             throw StartupException.of("Swagger UI", e);
         }
-    }
-
-    @Override
-    public @Nullable Identity authenticate(String token, List<String> audiences) {
-        return sessions.authenticate(token, audiences);
     }
 }

@@ -1,14 +1,20 @@
 package dev.kaptan.spring;
 
+import dev.kaptan.api.engine.authorization.AuthorizerFactory;
+import dev.kaptan.api.engine.server.AccessControl;
+import dev.kaptan.api.engine.server.RequestFilter;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.plugin.Plugin;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.spring.AuthenticationProviderAdapter;
 import dev.kaptan.plugin.spring.AuthorizationManagerAdapter;
 import dev.kaptan.plugin.spring.SecurityEventPublisher;
+import dev.kaptan.plugin.spring.SpringSecurityAuthorizer;
 import dev.kaptan.service.boot.UnknownPropertyCheck;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,12 +32,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.authentication.AuthenticationProvider;
-import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.util.ClassUtils;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 import javax.sql.DataSource;
 
@@ -46,8 +50,8 @@ import javax.sql.DataSource;
 @Import(UnknownPropertyCheck.class)
 public final class KaptanClusterAutoConfiguration {
 
-    private static final String AUTHORIZATION_MANAGER =
-            "org.springframework.security.authorization.AuthorizationManager";
+    private static final String BEARER_TOKEN =
+            "org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken";
 
     @Bean
     @ConditionalOnMissingBean
@@ -58,19 +62,23 @@ public final class KaptanClusterAutoConfiguration {
             ObjectProvider<DataSource> databases,
             ObjectProvider<MeterRegistry> meters,
             ApplicationContext beans) {
-        var builder = KaptanCluster.builder();
-        if (ClassUtils.isPresent(AUTHORIZATION_MANAGER, beans.getClassLoader())) {
-            builder.plugins(AuthorizationManagerAdapter.ofBeans(beans))
-                    .plugins(List.of(new SecurityEventPublisher(beans)));
-        }
-        builder.plugins(plugins.orderedStream().toList());
+        var builder =
+                KaptanCluster.builder()
+                        .plugins(AuthorizationManagerAdapter.ofBeans(beans))
+                        .plugins(new SecurityEventPublisher(beans))
+                        .plugins(plugins.orderedStream().toList());
         meters.ifUnique(builder::meterRegistry);
         var ui = properties.swaggerUi() ? new EmbeddedUi() : null;
         try {
             properties.applyTo(builder);
             new StoreSelector(properties, databases).applyTo(builder);
-            if (ui != null) {
-                ui.applyTo(builder);
+            var managers = AuthorizerFactory.nodeRbac(SpringSecurityAuthorizer::new);
+            builder.accessControl(
+                    ui == null
+                            ? new AccessControl(RequestFilter.NONE, List.of(), managers)
+                            : ui.accessControl(managers));
+            if (!properties.authenticationProviders().isEmpty()) {
+                builder.authenticator(providers(properties.authenticationProviders(), beans));
             }
             customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
             var cluster = builder.start();
@@ -81,6 +89,21 @@ public final class KaptanClusterAutoConfiguration {
         } catch (IllegalArgumentException invalid) {
             throw new StartupException(String.valueOf(invalid.getMessage()), invalid);
         }
+    }
+
+    private static TokenAuthenticator providers(List<String> names, ApplicationContext beans) {
+        var all = beans.getBeansOfType(AuthenticationProvider.class);
+        for (var name : names) {
+            if (!ClassUtils.isPresent(BEARER_TOKEN, beans.getClassLoader())
+                    || !all.containsKey(name)
+                    || AuthenticationProviderAdapter.of(List.of(all.get(name))) == null) {
+                throw new IllegalArgumentException(
+                        "kaptan.cluster.authentication-providers: '%s' is no AuthenticationProvider bean that supports %s"
+                                .formatted(name, BEARER_TOKEN));
+            }
+        }
+        return Objects.requireNonNull(
+                AuthenticationProviderAdapter.of(names.stream().map(all::get).toList()));
     }
 
     /** The cluster closes its client. */
@@ -98,21 +121,6 @@ public final class KaptanClusterAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(BearerTokenAuthenticationToken.class)
-    static class SecurityConfiguration {
-
-        @Bean
-        ClusterBuilderCustomizer kaptanAuthenticationProviders(
-                ObjectProvider<AuthenticationProvider> providers) {
-            return builder ->
-                    Optional.ofNullable(
-                                    AuthenticationProviderAdapter.of(
-                                            providers.orderedStream().toList()))
-                            .ifPresent(builder::authenticator);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     @ConditionalOnEnabledHealthIndicator("kaptan")
     static class HealthConfiguration {
@@ -122,13 +130,23 @@ public final class KaptanClusterAutoConfiguration {
         HealthIndicator kaptanHealthIndicator(KaptanCluster cluster) {
             return () -> {
                 var unready = cluster.unready();
-                var health = unready.isEmpty() ? Health.up() : Health.down();
+                boolean stores = storeResponds(cluster);
+                var health = unready.isEmpty() && stores ? Health.up() : Health.down();
+                health.withDetail("store", stores ? "ready" : "not ready");
                 cluster.components()
                         .forEach(name ->
                                 health.withDetail(
                                         name, unready.contains(name) ? "not ready" : "ready"));
                 return health.build();
             };
+        }
+
+        private static boolean storeResponds(KaptanCluster cluster) {
+            try {
+                return cluster.client().raw("/readyz/etcd") != null;
+            } catch (KubernetesClientException e) {
+                return false;
+            }
         }
     }
 }

@@ -7,6 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 import java.io.File;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,6 +26,11 @@ import java.util.Set;
  *     application's DataSource if it has one, else memory.
  * @param directory Directory in which objects are kept.
  * @param schema PostgreSQL schema in which objects are kept. It is created if it does not exist.
+ * @param encryptionKeys Keys for Secrets and signing keys in a directory or a database, each 32
+ *     bytes in base64. The first one encrypts, and all of them decrypt.
+ * @param encrypt Whether to encrypt Secrets and signing keys in a directory or a database.
+ * @param authenticationProviders Names of the AuthenticationProvider beans that authenticate bearer
+ *     tokens of API requests, in order.
  * @param swaggerUi Whether to serve Swagger UI and the web UI on the HTTPS port, and to log a
  *     single-use link that signs in as the administrator.
  * @param kubeconfig File to which the administrator's kubeconfig is written. It is removed at
@@ -43,6 +49,9 @@ public record KaptanClusterProperties(
         @Nullable Store store,
         @Nullable File directory,
         @DefaultValue("kaptan_state") String schema,
+        @DefaultValue List<String> encryptionKeys,
+        @DefaultValue("true") boolean encrypt,
+        @DefaultValue List<String> authenticationProviders,
         @DefaultValue("false") boolean swaggerUi,
         @Nullable File kubeconfig,
         @DefaultValue Set<String> disable,
@@ -56,6 +65,12 @@ public record KaptanClusterProperties(
         DIRECTORY,
         /** In the application's PostgreSQL database, with the Spring Data store. */
         DATA_SOURCE
+    }
+
+    /** Omits the keys. */
+    @Override
+    public String toString() {
+        return "KaptanClusterProperties";
     }
 
     /**

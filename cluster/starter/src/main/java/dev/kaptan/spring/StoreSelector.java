@@ -1,6 +1,8 @@
 package dev.kaptan.spring;
 
+import dev.kaptan.api.engine.storage.encryption.SecretKeyRing;
 import dev.kaptan.cluster.ClusterBuilder;
+import dev.kaptan.cluster.memory.PersistentStore;
 import dev.kaptan.spring.KaptanClusterProperties.Store;
 import dev.kaptan.store.PersistentStores;
 
@@ -53,7 +55,11 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
                     "kaptan.cluster.store=directory needs kaptan.cluster.directory");
         }
         LOG.info("Kaptan keeps its objects in {}", directory.getAbsolutePath());
-        builder.store(meters -> PersistentStores.inDirectory(directory.toPath(), meters));
+        builder.store(
+                new PersistentStore(
+                        meters -> PersistentStores.inDirectory(directory.toPath(), meters),
+                        keys(),
+                        false));
     }
 
     private void useDatabase(ClusterBuilder builder) {
@@ -65,6 +71,25 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
         }
         LOG.info(
                 "Kaptan keeps its objects in the schema {} of the DataSource", properties.schema());
-        builder.store(meters -> PersistentStores.inDatabase(database, properties.schema(), meters));
+        builder.store(
+                new PersistentStore(
+                        meters ->
+                                PersistentStores.inDatabase(database, properties.schema(), meters),
+                        keys(),
+                        true));
+    }
+
+    private SecretKeyRing keys() {
+        if (properties.encrypt() && properties.encryptionKeys().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a cluster that keeps its Secrets needs a key: set"
+                        + " kaptan.cluster.encryption-keys to the output of 'openssl rand -base64"
+                        + " 32', or set kaptan.cluster.encrypt=false");
+        }
+        try {
+            return new SecretKeyRing(properties.encryptionKeys(), properties.encrypt());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("kaptan.cluster.encryption-keys: " + e.getMessage());
+        }
     }
 }

@@ -29,7 +29,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.event.AuthenticationSuccessEvent;
 import org.springframework.security.authorization.AuthorizationDecision;
 import org.springframework.security.authorization.AuthorizationManager;
 import org.springframework.security.authorization.event.AuthorizationDeniedEvent;
@@ -80,6 +82,20 @@ class KaptanClusterAutoConfigurationTest {
             denied.add(event.getAuthentication().get().getName() + " " + event.getObject().path());
         }
 
+        @EventListener
+        void onSignIn(AuthenticationSuccessEvent event) {
+            denied.add("signed in: " + event.getAuthentication().getName());
+        }
+
+        /** It is for the application's own endpoints. */
+        @Bean
+        @Order(0)
+        AuthenticationProvider anyToken() {
+            return new OpaqueTokenAuthenticationProvider(token ->
+                    new DefaultOAuth2AuthenticatedPrincipal(
+                            "thief", Map.of("sub", "thief"), List.of()));
+        }
+
         @Bean
         AuthenticationProvider opaqueTokens() {
             return new OpaqueTokenAuthenticationProvider(token -> {
@@ -113,6 +129,7 @@ class KaptanClusterAutoConfigurationTest {
         try (var context =
                         run(
                                 "--kaptan.cluster.nodes=2",
+                                "--kaptan.cluster.authentication-providers=opaqueTokens",
                                 "--kaptan.cluster.kubeconfig=" + kubeconfig);
                 var ali = client(kubeconfig, "open-sesame");
                 var thief = client(kubeconfig, "open-barley")) {
@@ -167,6 +184,10 @@ class KaptanClusterAutoConfigurationTest {
                 "--kaptan.cluster.node=3 | unknown property"
                         + " kaptan.cluster.node; the most similar one is"
                         + " kaptan.cluster.nodes",
+                "--kaptan.cluster.authentication-providers=stamp | providers: 'stamp' is no"
+                        + " AuthenticationProvider bean",
+                "--kaptan.cluster.directory=target/unused | needs a key: set"
+                        + " kaptan.cluster.encryption-keys",
                 "--kaptan.cluster.disable=shceduler | cluster did not start: there is no component"
                         + " 'shceduler'",
                 "--kaptan.cluster.kubeconfig=target/classes/META-INF/spring.factories |"

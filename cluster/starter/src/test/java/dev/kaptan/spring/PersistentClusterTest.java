@@ -38,7 +38,7 @@ import javax.sql.DataSource;
 @ExtendWith(OutputCaptureExtension.class)
 class PersistentClusterTest {
 
-    private static final String WEB =
+    static final String WEB =
             """
             apiVersion: apps/v1
             kind: Deployment
@@ -73,6 +73,7 @@ class PersistentClusterTest {
         return SpringApplication.run(
                 Application.class,
                 "--kaptan.cluster.directory=" + directory,
+                "--kaptan.cluster.encryption-keys=" + "A".repeat(43),
                 "--kaptan.cluster.swagger-ui=true",
                 "--kaptan.cluster.nodes=" + nodes);
     }
@@ -176,7 +177,8 @@ class PersistentClusterTest {
 
     @Test
     void aDataSourceThatIsDownStopsTheStartWithOneLine(CapturedOutput output) {
-        assertThatThrownBy(() -> SpringApplication.run(Application.class));
+        assertThatThrownBy(
+                () -> SpringApplication.run(Application.class, "--kaptan.cluster.encrypt=false"));
 
         assertThat(output)
                 .contains(

@@ -175,6 +175,11 @@ public final class LocalKeyValueStore implements KeyValueStore {
         watches(client()).requestProgress();
     }
 
+    @Override
+    public void discardHistory() {
+        translated(0, LocalClient::discardHistory);
+    }
+
     private synchronized LocalWatchDispatcher watches(LocalClient client) {
         if (watches == null) {
             watches = new LocalWatchDispatcher(client);

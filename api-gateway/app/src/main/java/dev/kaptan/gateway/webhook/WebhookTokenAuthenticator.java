@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.webhook;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
@@ -108,7 +109,9 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
         Map<String, List<String>> extra = new HashMap<>();
         user.path("extra").forEachEntry((key, values) -> extra.put(key, strings(values)));
         return new Identity(
-                new User(name, Json.text(user, "uid"), strings(user.path("groups")), extra),
+                TokenAuthenticators.requireUnreserved(
+                        new User(
+                                name, Json.text(user, "uid"), strings(user.path("groups")), extra)),
                 List.of(audience));
     }
 

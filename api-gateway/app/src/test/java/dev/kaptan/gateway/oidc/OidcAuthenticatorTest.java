@@ -179,6 +179,13 @@ class OidcAuthenticatorTest {
         assertRejected(tokens, claims().subject("system:admin").build(), "reserved");
     }
 
+    @Test
+    void rejectsASystemUserWithoutARule() throws JOSEException {
+        var tokens = tokens("claimMappings: {username: {claim: sub, prefix: \"\"}}\n");
+
+        assertRejected(tokens, claims().subject("system:admin").build(), "reserved prefix");
+    }
+
     private void assertRejected(OidcAuthenticator tokens, JWTClaimsSet claims, String reason)
             throws JOSEException {
         String token = signed(key, claims);

@@ -8,6 +8,7 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.spring.SpringSecurityAuthorizer;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +49,9 @@ class SpringSecurityAuthorizerTest {
             calls.clear();
 
             var decision =
-                    new SpringSecurityAuthorizer(all.subList(0, 2), added).authorize(user, request);
+                    AuthorizerFactory.nodeRbac(SpringSecurityAuthorizer::new)
+                            .create(all.get(0), all.get(1), added)
+                            .authorize(user, request);
 
             assertThat(decision).as("combination %d", combination).isEqualTo(expected);
             assertThat(calls).as("combination %d", combination).isEqualTo(expectedCalls);

@@ -25,6 +25,7 @@ class WebhookTokenAuthenticatorTest {
 
     private final List<ObjectNode> reviews = new ArrayList<>();
     private String audiences = "[]";
+    private String user = "{\"username\": \"ann\"}";
 
     private final WebhookTokenAuthenticator tokens =
             new WebhookTokenAuthenticator(this::respond, "v1", AUDIENCE, Duration.ZERO, () -> 0);
@@ -35,7 +36,9 @@ class WebhookTokenAuthenticatorTest {
         response.set(
                 "status",
                 Json.parse(
-                        "{\"authenticated\": true, \"user\": {\"username\": \"ann\"},"
+                        "{\"authenticated\": true, \"user\": "
+                                + user
+                                + ","
                                 + " \"audiences\": "
                                 + audiences
                                 + "}"));
@@ -57,6 +60,14 @@ class WebhookTokenAuthenticatorTest {
         reviews.clear();
         assertThat(tokens.authenticate("t", List.of("vault"))).isNull();
         assertThat(reviews).isEmpty();
+    }
+
+    @Test
+    void rejectsAGroupOfTheCluster() {
+        user = "{\"username\": \"ann\", \"groups\": [\"system:masters\"]}";
+
+        assertThatThrownBy(() -> tokens.authenticate("t", List.of()))
+                .hasMessageContaining("reserved prefix");
     }
 
     /** The HTTP client quotes an invalid header in its error, which users would see. */

@@ -5,6 +5,7 @@ import static dev.kaptan.api.engine.TestServer.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authorization.AddedAuthorizers;
@@ -236,6 +237,26 @@ class AddedPluginsTest {
         assertThat(union.authenticate("known", List.of()).user().name()).isEqualTo("ada");
         assertThatThrownBy(() -> union.authenticate("other", List.of()))
                 .isInstanceOf(InvalidTokenException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ada, system:authenticated, true",
+        "ada, system:masters, false",
+        "ada, system:nodes, false",
+        "system:kube-scheduler, staff, false",
+        "system:serviceaccount:kube-system:a, staff, false"
+    })
+    void anAddedAuthenticatorCannotNameTheClustersOwnUsers(
+            String name, String group, boolean valid) {
+        TokenAuthenticator added =
+                (token, audiences) -> new TokenAuthenticator.Identity(User.of(name, group));
+
+        var failure =
+                catchThrowable(() ->
+                        TokenAuthenticators.added(Plugins.of(added)).authenticate("t", List.of()));
+
+        assertThat(failure instanceof InvalidTokenException).isEqualTo(!valid);
     }
 
     /** A kubelet would restart an API server whose probes fail. */

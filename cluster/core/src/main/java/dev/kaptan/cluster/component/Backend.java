@@ -11,6 +11,8 @@ import dev.kaptan.scheduler.process.SchedulerSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -26,6 +28,11 @@ public interface Backend extends AutoCloseable {
 
     /** Returns the store, if it is a component of its own, and then the API server. */
     List<Component> apiServer(Plugins plugins);
+
+    /** Returns the election among the replicas that share the store; null if there are none. */
+    default @Nullable ReplicaElection election() {
+        return null;
+    }
 
     /** Returns the node agents, if this backend runs any. */
     default List<Component> nodeAgents(ComponentClients clients) {

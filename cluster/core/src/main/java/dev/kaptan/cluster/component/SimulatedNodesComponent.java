@@ -76,6 +76,7 @@ public final class SimulatedNodesComponent implements Component {
 
         informers.start();
         running = nodes;
+        stop.add(() -> running = null);
         return connection.status(NAME, informers, nodes::isIdle);
     }
 

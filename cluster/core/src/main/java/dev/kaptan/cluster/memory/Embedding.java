@@ -1,7 +1,6 @@
 package dev.kaptan.cluster.memory;
 
-import dev.kaptan.api.engine.server.RequestFilter;
-import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.server.AccessControl;
 import dev.kaptan.cluster.component.Telemetry;
 import dev.kaptan.service.Cleanups;
 
@@ -12,23 +11,18 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * What an application provides to its embedded cluster.
  *
- * @param store opens the persistent store, given the registry for its meters; null to keep objects
- *     only in memory
+ * @param store null to keep objects only in memory
  * @param meters receives the meters of all components; null if nothing does
- * @param publicPaths serves files before authentication
  */
 public record Embedding(
-        @Nullable Function<MeterRegistry, KeyValueStore> store,
-        @Nullable MeterRegistry meters,
-        RequestFilter publicPaths) {
+        @Nullable PersistentStore store, @Nullable MeterRegistry meters, AccessControl access) {
 
-    public static final Embedding NONE = new Embedding(null, null, RequestFilter.NONE);
+    public static final Embedding NONE = new Embedding(null, null, AccessControl.STANDARD);
 
     /**
      * Returns the registry for one run of a component. Its meters must be cleared when the run

@@ -1,7 +1,6 @@
 package dev.kaptan.cluster.memory;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
-import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.server.HandlerChain;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
@@ -14,6 +13,7 @@ import dev.kaptan.api.engine.server.inprocess.InProcessAdapter;
 import dev.kaptan.api.engine.server.metrics.DeferredMeters;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.client.connect.ComponentIdentity;
@@ -23,6 +23,7 @@ import dev.kaptan.cluster.component.Backend;
 import dev.kaptan.cluster.component.Component;
 import dev.kaptan.cluster.component.ComponentClients;
 import dev.kaptan.cluster.component.ControllerManagerComponent;
+import dev.kaptan.cluster.component.ReplicaElection;
 import dev.kaptan.cluster.component.SchedulerComponent;
 import dev.kaptan.cluster.component.ServiceSetup;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
@@ -91,7 +92,8 @@ public final class InMemoryBackend implements Backend {
     private final FaultInjector faults =
             new FaultInjector(new OpenWatches(), (client, hit) -> LOG.info("{}: {}", client, hit));
     private volatile Embedding embedding = Embedding.NONE;
-    private @Nullable KeyPair authorityKeys;
+    private volatile @Nullable KeyPair authorityKeys;
+    private volatile @Nullable ReplicaElection election;
     private int httpsPort;
     private @Nullable HttpsEndpoint endpoint;
     private boolean closed;
@@ -128,6 +130,10 @@ public final class InMemoryBackend implements Backend {
     /** Uses an application's store, meters and pages. Call this before the start. */
     public void embed(Embedding other) {
         embedding = other;
+        if (other.store() != null && other.store().shared()) {
+            var unfenced = handler(InMemoryApiServer.ADMINISTRATOR, RequestDecorator.NONE);
+            election = new ReplicaElection(openClient("kaptan", unfenced), clock);
+        }
     }
 
     /** Adds the objects of an export and adopts its Service ranges. Call this before the start. */
@@ -191,15 +197,16 @@ public final class InMemoryBackend implements Backend {
                         ? new DeferredMeters(null)
                         : DeferredMeters.exportedTo(meters);
         var persistent = embedding.store();
-        var store = persistent == null ? memory : adoptKeys(stop.own(persistent.apply(meters)));
+        var store = persistent == null ? memory : open(persistent, meters, stop);
         var started =
                 stop.own(
                         new InMemoryApiServer(
                                 settings.with(plugins),
                                 instrumentation.store(store),
+                                persistent == null ? ValueTransformer.PLAIN : persistent.keys(),
                                 webhooks,
                                 served,
-                                embedding.publicPaths()));
+                                embedding.access()));
         // A plugin or an export may add roles, which other clusters must not get.
         if (plugins.all().isEmpty() && !loaded && persistent == null) {
             BootstrapObjectCache.fillFrom(memory);
@@ -215,15 +222,12 @@ public final class InMemoryBackend implements Backend {
         return started;
     }
 
-    private synchronized KeyValueStore adoptKeys(KeyValueStore persistent) {
-        var keys = new StoredKeys(persistent);
-        var tokens = keys.named("service-accounts");
-        settings =
-                settings.with(
-                        new ApiServerConfig.ServiceAccountKeys(
-                                tokens.getPrivate(), tokens.getPublic(), InMemoryApiServer.ISSUER));
+    private KeyValueStore open(PersistentStore persistent, MeterRegistry meters, Cleanups stop) {
+        var keys = new StoredKeys(stop.own(persistent.opener().apply(meters)), persistent.keys());
+        keys.reencrypt();
+        settings = settings.with(keys.serviceAccounts());
         authorityKeys = keys.named("ca");
-        return persistent;
+        return keys.store();
     }
 
     /**
@@ -299,8 +303,14 @@ public final class InMemoryBackend implements Backend {
     @Override
     public KubernetesClient openClient(ComponentIdentity component, MeterRegistry meters) {
         var name = component.name();
-        return openClient(
-                name, handler(InMemoryApiServer.ADMINISTRATOR, instrumentation.decorator(name)));
+        RequestDecorator decorator =
+                election == null ? instrumentation.decorator(name) : election::fence;
+        return openClient(name, handler(InMemoryApiServer.ADMINISTRATOR, decorator));
+    }
+
+    @Override
+    public @Nullable ReplicaElection election() {
+        return election;
     }
 
     @Override

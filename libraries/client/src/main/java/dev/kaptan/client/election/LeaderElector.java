@@ -22,12 +22,12 @@ public final class LeaderElector implements Runnable {
     /** Leadership callbacks. Both must return within a few seconds. */
     public interface Listener {
         /** Called when this process becomes the leader. */
-        void started();
+        default void started() {}
 
         /**
          * Called when this process loses leadership. The process must stop its leader-only work.
          */
-        void stopped();
+        default void stopped() {}
     }
 
     /** Sleeps between attempts; injected so that tests need not wait. */
@@ -45,7 +45,7 @@ public final class LeaderElector implements Runnable {
     private final LeaseElectionState election;
     private volatile boolean leading;
     private @Nullable Lease last;
-    private Instant renewedAt = Instant.MIN;
+    private volatile Instant renewedAt = Instant.MIN;
 
     /**
      * @param clock the clock for timestamps in the Lease
@@ -65,6 +65,15 @@ public final class LeaderElector implements Runnable {
         this.monotonicClock = monotonicClock;
         this.sleeper = sleeper;
         this.election = new LeaseElectionState(settings);
+    }
+
+    /**
+     * Returns whether this process leads, and has renewed the Lease within the deadline. Unlike the
+     * listener, it is also right while a renewal hangs, and after a pause of the process.
+     */
+    public boolean holdsLease() {
+        return leading
+                && monotonicClock.instant().isBefore(renewedAt.plus(settings.renewDeadline()));
     }
 
     /** Takes part in the election until the thread is interrupted, then releases the Lease. */
@@ -99,10 +108,7 @@ public final class LeaderElector implements Runnable {
         } catch (RuntimeException failure) {
             LOG.debug("{}: {}", settings.name(), failure.getMessage());
             last = null;
-            if (leading
-                    && !monotonicClock
-                            .instant()
-                            .isBefore(renewedAt.plus(settings.renewDeadline()))) {
+            if (!holdsLease()) {
                 stepDown();
             }
         }

@@ -40,7 +40,8 @@ public interface TokenAuthenticator extends Plugin {
     @Nullable Identity authenticate(String token, List<String> audiences);
 
     /**
-     * The user of a token. The server adds the group {@code system:authenticated}.
+     * The user of a token. The server adds the group {@code system:authenticated}, and rejects a
+     * token whose name or other groups start with {@code system:}.
      *
      * @param audiences the requested audiences that the token is meant for
      */

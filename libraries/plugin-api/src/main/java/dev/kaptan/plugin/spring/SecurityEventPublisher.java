@@ -13,9 +13,10 @@ import org.springframework.security.authorization.AuthorizationEventPublisher;
 import org.springframework.security.authorization.SpringAuthorizationEventPublisher;
 
 /**
- * Publishes Spring Security's {@code AuthenticationSuccessEvent}, {@code
- * AuthenticationFailureBadCredentialsEvent} and {@code AuthorizationDeniedEvent<RequestInfo>} for
- * API requests. Each has a {@link UserAuthentication}, which for a failure is the anonymous user's.
+ * Publishes Spring Security's {@code AuthenticationFailureBadCredentialsEvent} and {@code
+ * AuthorizationDeniedEvent<RequestInfo>} for API requests. Each has a {@link UserAuthentication},
+ * which for a failure is the anonymous user's. A request with valid credentials is no sign-in, and
+ * has no event.
  */
 public final class SecurityEventPublisher implements AccessListener {
 
@@ -26,11 +27,6 @@ public final class SecurityEventPublisher implements AccessListener {
     public SecurityEventPublisher(ApplicationEventPublisher events) {
         authentications = new DefaultAuthenticationEventPublisher(events);
         authorizations = new SpringAuthorizationEventPublisher(events);
-    }
-
-    @Override
-    public void authenticated(User user) {
-        authentications.publishAuthenticationSuccess(new UserAuthentication(user));
     }
 
     @Override

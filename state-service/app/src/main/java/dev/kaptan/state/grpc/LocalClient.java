@@ -73,6 +73,18 @@ public final class LocalClient {
         });
     }
 
+    /** Compacts all earlier revisions, removes them from the log, and returns the newest. */
+    public long discardHistory() {
+        long revision = read(ReadView::revision);
+        return call(() -> {
+            if (revision > store.local().compactedRevision()) {
+                execute(new StoreCommand.Compact(revision));
+            }
+            store.snapshot();
+            return revision;
+        });
+    }
+
     /** Returns the applied state, from whose history watches read their events. */
     public MvccStore applied() {
         return store.local();

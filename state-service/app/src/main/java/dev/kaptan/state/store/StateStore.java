@@ -122,6 +122,11 @@ public final class StateStore {
         }
     }
 
+    /** As {@link ReplicatedLog#snapshot}. */
+    public void snapshot() {
+        log.snapshot();
+    }
+
     public long term() {
         return log.term();
     }

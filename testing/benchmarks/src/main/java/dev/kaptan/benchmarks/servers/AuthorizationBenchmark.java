@@ -7,10 +7,10 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.cluster.KaptanCluster;
-import dev.kaptan.gateway.security.SpringSecurityAuthorizer;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
+import dev.kaptan.plugin.spring.SpringSecurityAuthorizer;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,7 +51,7 @@ public final class AuthorizationBenchmark implements Benchmark {
             var engine = AuthorizerFactory.NODE_RBAC.create(node, rbac, List.of());
 
             begin = threadNanos();
-            var spring = new SpringSecurityAuthorizer(List.of(node, rbac), List.of());
+            var spring = new SpringSecurityAuthorizer(List.of(node, rbac));
             decide(spring, request, 1);
             double first = threadNanos() - begin;
 

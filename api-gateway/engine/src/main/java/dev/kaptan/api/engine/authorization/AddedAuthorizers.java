@@ -9,6 +9,7 @@ import dev.kaptan.service.concurrent.PluginGuard;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Places the added authorizers in the authorizer chain (ADR 85). */
@@ -34,26 +35,24 @@ public final class AddedAuthorizers {
     }
 
     /**
-     * Returns whether the added authorizers follow the configured ones. They do for the cluster's
-     * components and for health probes, so that a broken one does not stop the cluster. Otherwise
-     * they come first, so that they can deny.
+     * Puts the added authorizers before the configured ones, so that they can deny. For the
+     * cluster's components and for health probes they come last, so that a broken one does not stop
+     * the cluster.
+     *
+     * @param union combines authorizers, of which the first with an opinion decides
      */
-    public static boolean comeLast(User user, RequestInfo request) {
-        return isComponent(user) || isProbe(request);
-    }
-
-    static Authorizer around(List<Authorizer> configured, List<Authorizer> added) {
-        var addedLast = union(configured, added);
+    public static Authorizer around(
+            List<Authorizer> configured,
+            List<Authorizer> added,
+            Function<List<Authorizer>, Authorizer> union) {
+        var addedLast = union.apply(Stream.concat(configured.stream(), added.stream()).toList());
         if (added.isEmpty()) {
             return addedLast;
         }
-        var addedFirst = union(added, configured);
+        var addedFirst = union.apply(Stream.concat(added.stream(), configured.stream()).toList());
         return (user, request) ->
-                (comeLast(user, request) ? addedLast : addedFirst).authorize(user, request);
-    }
-
-    private static Authorizer union(List<Authorizer> first, List<Authorizer> second) {
-        return new UnionAuthorizer(Stream.concat(first.stream(), second.stream()).toList());
+                (isComponent(user) || isProbe(request) ? addedLast : addedFirst)
+                        .authorize(user, request);
     }
 
     private static boolean isComponent(User user) {

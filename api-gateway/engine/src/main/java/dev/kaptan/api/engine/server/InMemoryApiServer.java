@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.server;
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
@@ -20,6 +21,7 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.CpuQuota;
 
@@ -53,7 +55,7 @@ public final class InMemoryApiServer implements AutoCloseable {
     private final ApiServer engine;
     private final HandlerChain chain;
     private final AccessListeners listeners;
-    private final CredentialAuthenticator tokens;
+    private final TokenAuthenticator tokens;
     private final InMemoryServerSettings settings;
 
     /**
@@ -62,20 +64,27 @@ public final class InMemoryApiServer implements AutoCloseable {
      */
     public InMemoryApiServer(
             InMemoryServerSettings settings, KeyValueStore store, WebhookCaller webhooks) {
-        this(settings, store, webhooks, new DeferredMeters(null), RequestFilter.NONE);
+        this(
+                settings,
+                store,
+                ValueTransformer.PLAIN,
+                webhooks,
+                new DeferredMeters(null),
+                AccessControl.STANDARD);
     }
 
     /**
      * Like the other constructor.
      *
-     * @param publicPaths serves files before authentication
+     * @param transformer encrypts objects before they are stored
      */
     public InMemoryApiServer(
             InMemoryServerSettings settings,
             KeyValueStore store,
+            ValueTransformer transformer,
             WebhookCaller webhooks,
             DeferredMeters meters,
-            RequestFilter publicPaths) {
+            AccessControl access) {
         this.settings = settings;
         // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
         // the first cluster's startup time in a JVM.
@@ -85,18 +94,26 @@ public final class InMemoryApiServer implements AutoCloseable {
                         ? CompletableFuture.supplyAsync(InMemoryApiServer::generateKeys)
                         : CompletableFuture.completedFuture(given);
         BuiltInKinds.kinds(settings.apis().release());
-        engine = ApiServer.start(config(settings, store, webhooks, keys.join()));
+        engine =
+                ApiServer.start(
+                        config(
+                                settings,
+                                new ApiServerConfig.Storage(store, transformer),
+                                webhooks,
+                                new ApiServerConfig.Security(
+                                        keys.join(), access.sessions(), access.authorizer())));
         listeners = new AccessListeners(settings.plugins());
         tokens =
-                new CredentialAuthenticator(
-                        CertificateAuthenticator.NONE, engine.tokens(), listeners);
+                TokenAuthenticators.union(
+                        Stream.concat(access.sessions().stream(), Stream.of(engine.tokens()))
+                                .toList());
         chain =
                 new HandlerChain(
                         () -> engine,
                         RequestLimits.DEFAULT,
                         new RequestMetrics(meters),
                         new ChainPorts(
-                                publicPaths,
+                                access.publicPaths(),
                                 settings.auditor(),
                                 this::promote,
                                 listeners,
@@ -107,14 +124,14 @@ public final class InMemoryApiServer implements AutoCloseable {
 
     private static ApiServerConfig config(
             InMemoryServerSettings settings,
-            KeyValueStore store,
+            ApiServerConfig.Storage storage,
             WebhookCaller webhooks,
-            ServiceAccountKeys keys) {
+            ApiServerConfig.Security security) {
         return new ApiServerConfig(
-                new ApiServerConfig.Storage(store, ValueTransformer.PLAIN),
+                storage,
                 new ApiServerConfig.Network(
                         settings.serviceCidr(), settings.address(), settings.port(), true),
-                ApiServerConfig.Security.of(keys),
+                security,
                 new ApiServerConfig.Backends(
                         webhooks,
                         KubeletStatsReader.NONE,
@@ -152,7 +169,9 @@ public final class InMemoryApiServer implements AutoCloseable {
      * impersonates.
      */
     public HandlerChain.Entry as(User user) {
-        return chain.entry(tokens.orElse(user));
+        return chain.entry(
+                new CredentialAuthenticator(CertificateAuthenticator.NONE, tokens, listeners)
+                        .orElse(user));
     }
 
     /**
@@ -163,7 +182,7 @@ public final class InMemoryApiServer implements AutoCloseable {
     public HandlerChain.Entry authenticating(
             CertificateAuthenticator certificates, boolean anonymous) {
         return chain.entry(
-                new CredentialAuthenticator(certificates, engine.tokens(), listeners)
+                new CredentialAuthenticator(certificates, tokens, listeners)
                         .orAnonymous(path -> anonymous));
     }
 

@@ -52,6 +52,11 @@ public abstract class ForwardingKeyValueStore implements KeyValueStore {
     }
 
     @Override
+    public void discardHistory() {
+        store.discardHistory();
+    }
+
+    @Override
     public void requestProgress() {
         store.requestProgress();
     }

@@ -60,6 +60,9 @@ public interface KeyValueStore extends AutoCloseable {
      */
     void requestProgress();
 
+    /** Removes all earlier revisions now, if this process is the one that compacts the store. */
+    default void discardHistory() {}
+
     @Override
     void close();
 

@@ -21,6 +21,17 @@ record AesGcmHkdfKey(String prefix, SecretKey key, SecureRandom random) implemen
     static final int KEY = 32;
     private static final int SALT = 32;
 
+    static AesGcmHkdfKey of(String name, byte[] secret) {
+        return new AesGcmHkdfKey(
+                EncryptionProviderChain.ENCRYPTED_PREFIX
+                        + EncryptionProvider.DERIVING
+                        + ":v1:"
+                        + name
+                        + ":",
+                new SecretKeySpec(secret, "AES"),
+                new SecureRandom());
+    }
+
     @Override
     public byte[] seal(byte[] plain, byte[] context) throws GeneralSecurityException {
         byte[] salt = new byte[SALT];

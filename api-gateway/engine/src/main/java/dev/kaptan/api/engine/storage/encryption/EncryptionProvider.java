@@ -105,7 +105,7 @@ record EncryptionProvider(List<EncryptionKey> keys) {
         };
     }
 
-    private static SecretKey secret(String base64, String provider, String field) {
+    static SecretKey secret(String base64, String provider, String field) {
         byte[] secret;
         try {
             secret = Base64.getDecoder().decode(base64);

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 
@@ -27,7 +28,7 @@ public final class StorageReencryptor {
     private static final int PAGE_SIZE = 500;
 
     private final KeyValueStore store;
-    private final ReloadingEncryptionConfig encryptionConfig;
+    private final ValueTransformer encryptionConfig;
     private final Map<String, String> resourcesByPath = new HashMap<>();
 
     /**
@@ -41,7 +42,7 @@ public final class StorageReencryptor {
         }
     }
 
-    public StorageReencryptor(KeyValueStore store, ReloadingEncryptionConfig encryptionConfig) {
+    public StorageReencryptor(KeyValueStore store, ValueTransformer encryptionConfig) {
         this.store = store;
         this.encryptionConfig = encryptionConfig;
         for (Kind kind : BuiltInKinds.kinds().all()) {

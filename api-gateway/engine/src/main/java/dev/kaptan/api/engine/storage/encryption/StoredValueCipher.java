@@ -1,9 +1,6 @@
 package dev.kaptan.api.engine.storage.encryption;
 
-import java.security.SecureRandom;
 import java.util.List;
-
-import javax.crypto.spec.SecretKeySpec;
 
 /** Decrypts and encrypts the values of a store that no API server is using. */
 public final class StoredValueCipher {
@@ -36,13 +33,7 @@ public final class StoredValueCipher {
 
     /** Returns the cipher with one key of 32 bytes. */
     public static StoredValueCipher ofKey(String name, byte[] secret) {
-        var prefix =
-                EncryptionProviderChain.ENCRYPTED_PREFIX
-                        + EncryptionProvider.DERIVING
-                        + ":v1:"
-                        + name
-                        + ":";
-        var key = new AesGcmHkdfKey(prefix, new SecretKeySpec(secret, "AES"), new SecureRandom());
+        var key = AesGcmHkdfKey.of(name, secret);
         return new StoredValueCipher(
                 List.of(key), new EncryptionProviderChain(key, List.of(key), true));
     }

@@ -1,4 +1,4 @@
-package dev.kaptan.gateway.security;
+package dev.kaptan.plugin.spring;
 
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;

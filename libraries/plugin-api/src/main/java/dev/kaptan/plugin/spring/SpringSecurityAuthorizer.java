@@ -1,10 +1,8 @@
-package dev.kaptan.gateway.security;
+package dev.kaptan.plugin.spring;
 
-import dev.kaptan.api.engine.authorization.AddedAuthorizers;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
-import dev.kaptan.plugin.spring.UserAuthentication;
 
 import org.springframework.security.authorization.AuthorityAuthorizationManager;
 import org.springframework.security.authorization.AuthorizationDeniedException;
@@ -22,33 +20,25 @@ import java.util.Objects;
  */
 public final class SpringSecurityAuthorizer implements Authorizer {
 
-    private final AuthorizationManager<AuthorizationContext> addedFirst;
-    private final AuthorizationManager<AuthorizationContext> addedLast;
+    private final AuthorizationManager<AuthorizationContext> manager;
 
     /**
-     * @param configured the authorization modes in order, by default Node and RBAC
-     * @param added the application's managers and plugins
+     * Composes a manager of each authorizer.
+     *
+     * @param authorizers in the order in which they are asked, such as Node and RBAC
      */
-    public SpringSecurityAuthorizer(List<Authorizer> configured, List<Authorizer> added) {
-        addedFirst = compose(added, configured);
-        addedLast = compose(configured, added);
-    }
-
     @SuppressWarnings({"unchecked", "rawtypes"}) // Spring Security takes an array of a generic type
-    private static AuthorizationManager<AuthorizationContext> compose(
-            List<Authorizer> first, List<Authorizer> second) {
+    public SpringSecurityAuthorizer(List<Authorizer> authorizers) {
         var managers = new ArrayList<AuthorizationManager<AuthorizationContext>>();
         managers.add(AuthorityAuthorizationManager.hasAuthority(User.MASTERS_GROUP));
-        first.forEach(rules -> managers.add(new RuleAuthorizationManager(rules)));
-        second.forEach(rules -> managers.add(new RuleAuthorizationManager(rules)));
-        return AuthorizationManagers.anyOf(managers.toArray(new AuthorizationManager[0]));
+        authorizers.forEach(rules -> managers.add(new RuleAuthorizationManager(rules)));
+        manager = AuthorizationManagers.anyOf(managers.toArray(new AuthorizationManager[0]));
     }
 
     @Override
     public Decision authorize(User user, RequestInfo request) {
         var caller = new UserAuthentication(user);
         var context = new AuthorizationContext(request, new ArrayList<>());
-        var manager = AddedAuthorizers.comeLast(user, request) ? addedLast : addedFirst;
         try {
             var result = manager.authorize(() -> caller, context);
             if (result == null || !result.isGranted()) {
