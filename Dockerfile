@@ -54,10 +54,10 @@ CMD ["up"]
 FROM ${RUNTIME_IMAGE} AS service
 COPY --from=distribution /kaptan/lib /opt/kaptan/lib
 COPY --from=distribution /kaptan/postgresql /opt/kaptan/postgresql
-COPY --from=distribution /kaptan/image/service-jvm.options /kaptan/image/service-training /opt/kaptan/image/
+COPY --from=distribution /kaptan/image/jvm.options /kaptan/image/service-* /opt/kaptan/image/
 ARG TRAINING_SECONDS=600
-ARG STORE_CACHE=true
-RUN sh /opt/kaptan/image/service-training "$TRAINING_SECONDS" "$STORE_CACHE"
+ARG OWN_CACHES=true
+RUN sh /opt/kaptan/image/service-training "$TRAINING_SECONDS" "$OWN_CACHES"
 COPY --from=distribution /kaptan/image /opt/kaptan/image
 ENTRYPOINT ["/opt/kaptan/image/service-entrypoint"]
 CMD ["dev.kaptan.cli.Main", "--help"]

@@ -26,7 +26,7 @@ services:
         BUILD_IMAGE: ${KAPTAN_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
         RUNTIME_IMAGE: ${KAPTAN_RUNTIME_IMAGE:-node-base}
         TRAINING_SECONDS: ${KAPTAN_TRAINING_SECONDS:-600}
-        STORE_CACHE: "false"
+        OWN_CACHES: "false"
     restart: "no"
     command:
       - dev.kaptan.cli.Main

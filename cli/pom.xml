@@ -262,6 +262,13 @@
                   <directory>src/main/dist</directory>
                 </resource>
                 <resource>
+                  <directory>../cluster/standalone/src/main/resources/dev/kaptan/standalone/install</directory>
+                  <includes>
+                    <include>jvm.options</include>
+                  </includes>
+                  <targetPath>image</targetPath>
+                </resource>
+                <resource>
                   <directory>..</directory>
                   <includes>
                     <include>Dockerfile</include>

@@ -20,7 +20,6 @@ import dev.kaptan.standalone.process.ClusterProcess;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 import dev.kaptan.standalone.supervisor.RestartHistory;
-import dev.kaptan.state.client.StoreWarmup;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,17 +38,12 @@ import java.util.concurrent.ThreadLocalRandom;
 @Command(name = "train", hidden = true)
 public final class AotTrainingCommand implements Callable<Integer> {
 
-    private static final int CALLS = 20;
-
     /**
      * The Service CIDR of the training cluster. It is reserved for benchmarking (RFC 2544), so it
      * does not conflict with other clusters.
      */
     private static final ServiceNetwork SERVICES =
             ServiceNetwork.from(IpAddress.parseIpv4("198.18.0.0"));
-
-    @Option(names = "--store", description = "Run only the store")
-    private boolean storeOnly;
 
     @Option(names = "--training-dir", description = "Directory for temporary files")
     private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
@@ -107,23 +101,15 @@ public final class AotTrainingCommand implements Callable<Integer> {
             var onFreePorts =
                     ListenPortChecker.withRandomFreePorts(options, ThreadLocalRandom.current());
             var process = new ClusterProcess(onFreePorts);
-            if (storeOnly) {
-                process.runStore(store -> {
-                    StoreWarmup.run(store, CALLS);
-                    process.stop();
-                });
-            } else {
-                process.run((pki, readiness) -> {
-                    try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
-                        new TrainingWorkload(client).run();
-                    }
-                    Files.createDirectories(new DataDirectoryLayout(directory).run());
-                    new StoreEndpointsFile(directory).write(onFreePorts.store(pki));
-                    System.out.println(
-                            StatusReport.of(directory, RestartHistory.NONE, null).table());
-                    process.stop();
-                });
-            }
+            process.run((pki, readiness) -> {
+                try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
+                    new TrainingWorkload(client, false).run();
+                }
+                Files.createDirectories(new DataDirectoryLayout(directory).run());
+                new StoreEndpointsFile(directory).write(onFreePorts.store(pki));
+                System.out.println(StatusReport.of(directory, RestartHistory.NONE, null).table());
+                process.stop();
+            });
             return 0;
         } finally {
             new LeftoverServiceRulesCleaner(directory, SERVICES.ranges()).remove(engine);

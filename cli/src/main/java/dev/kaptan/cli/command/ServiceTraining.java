@@ -5,14 +5,20 @@ import dev.kaptan.controller.ControllerApplication;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.scheduler.SchedulerApplication;
 import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.install.AotCache;
 import dev.kaptan.state.StateApplication;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * The training run for the service image's AOT cache: the five Spring Boot services in one JVM, on
- * their default ports. It is no subcommand, because the command must not reach Spring (ADR 92).
+ * A training run for the service image's AOT caches: the Spring Boot services on their default
+ * ports. It is no subcommand, because the command must not reach Spring (ADR 92).
  */
 public final class ServiceTraining {
 
@@ -55,10 +61,15 @@ public final class ServiceTraining {
 
     private ServiceTraining() {}
 
-    /** The argument is a directory for keys and data, which the caller deletes. */
+    /**
+     * The first argument is a directory for keys and data, which the caller deletes. Without a
+     * second, all five services run briefly in this JVM. The second is the image's entrypoint: each
+     * service of the control plane then gets a JVM and a load, and writes its cache into the
+     * directory.
+     */
     public static void main(String[] args) throws Exception {
         try {
-            run(Path.of(args[0]));
+            run(Path.of(args[0]), args.length > 1 ? args[1] : null);
         } catch (Exception e) {
             // The threads of the services would keep the JVM running.
             System.err.println("The training failed: " + e);
@@ -67,7 +78,7 @@ public final class ServiceTraining {
         System.exit(0);
     }
 
-    private static void run(Path directory) throws Exception {
+    private static void run(Path directory, @Nullable String entrypoint) throws Exception {
         var pki = new PkiCommand();
         pki.out = directory;
         pki.server = SERVER;
@@ -77,16 +88,62 @@ public final class ServiceTraining {
         pki.nodes = List.of("node-1");
         pki.call();
         var admin = directory.resolve("kubeconfig");
-        try (var _ = StateApplication.start(properties(STATE, directory));
-                var _ = GatewayApplication.start(properties(GATEWAY, directory))) {
+        Starter starter =
+                entrypoint == null
+                        ? (_, inThisJvm, properties) -> inThisJvm.apply(properties)
+                        : (main, _, properties) -> record(entrypoint, main, properties, directory);
+        try (var _ =
+                        starter.start(
+                                StateApplication.class,
+                                StateApplication::start,
+                                properties(STATE, directory));
+                var _ =
+                        starter.start(
+                                GatewayApplication.class,
+                                GatewayApplication::start,
+                                properties(GATEWAY, directory))) {
             KaptanCommand.parserFor(List.of("await")).execute("await", "--kubeconfig=" + admin);
-            try (var _ = ControllerApplication.start(properties(CONTROLLER, directory));
-                    var _ = SchedulerApplication.start(properties(SCHEDULER, directory));
-                    var _ = AgentApplication.start(properties(AGENT, directory));
+            try (var _ =
+                            starter.start(
+                                    ControllerApplication.class,
+                                    ControllerApplication::start,
+                                    properties(CONTROLLER, directory));
+                    var _ =
+                            starter.start(
+                                    SchedulerApplication.class,
+                                    SchedulerApplication::start,
+                                    properties(SCHEDULER, directory));
+                    var _ =
+                            entrypoint == null
+                                    ? AgentApplication.start(properties(AGENT, directory))
+                                    : null;
                     var client = ApiClientFactory.client(admin)) {
-                new TrainingWorkload(client).run();
+                new TrainingWorkload(client, entrypoint != null).run();
             }
         }
+    }
+
+    private interface Starter {
+        AutoCloseable start(
+                Class<?> main, Function<String[], AutoCloseable> inThisJvm, String[] properties)
+                throws IOException;
+    }
+
+    /** Starts a service whose JVM creates a cache when it is stopped. */
+    private static AutoCloseable record(
+            String entrypoint, Class<?> main, String[] properties, Path directory)
+            throws IOException {
+        var cache = "-XX:AOTCacheOutput=" + directory.resolve(main.getName() + ".aot");
+        var command =
+                new ArrayList<>(List.of("sh", entrypoint, cache, "-Xlog:aot=off,cds=off:stderr"));
+        command.addAll(AotCache.TRAINING_COMPILER_OPTIONS);
+        command.add(main.getName());
+        command.addAll(List.of(properties));
+        var service = new ProcessBuilder(command).inheritIO().start();
+        return () -> {
+            service.destroy();
+            service.waitFor();
+        };
     }
 
     /** Expands properties below {@code kaptan}, in which {@code ~} stands for the directory. */

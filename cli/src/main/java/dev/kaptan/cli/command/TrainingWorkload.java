@@ -4,12 +4,15 @@ import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.agent.simulated.SimulationContext;
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.DelayScheduler;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.service.RootCause;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -22,15 +25,19 @@ import org.slf4j.LoggerFactory;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * What a new cluster typically does first, for the AOT cache to record. Every cluster maps the
  * whole cache, so this leaves out what few clusters use.
+ *
+ * @param withLoad whether to go on until the cache knows which methods are hot (JEP 515)
  */
-record TrainingWorkload(KubernetesClient client) {
+record TrainingWorkload(KubernetesClient client, boolean withLoad) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrainingWorkload.class);
 
@@ -38,7 +45,14 @@ record TrainingWorkload(KubernetesClient client) {
     private static final int REPLICAS = 30;
     private static final int CONFIG_MAPS = 100;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final int MAX_POLLS = 150;
+    private static final Duration WAIT = Duration.ofSeconds(30);
+
+    /** Enough for the methods that run once for each Pod to be compiled. */
+    private static final int LOAD_REPLICAS = 1500;
+
+    private static final int LOAD_NODES = 50;
+    private static final Duration LOAD_WAIT = Duration.ofMinutes(2);
+    private static final long HEARTBEAT_SECONDS = 10;
 
     private static final String APPLICATION =
             """
@@ -81,8 +95,12 @@ record TrainingWorkload(KubernetesClient client) {
         client.raw("/apis");
         client.raw("/api/v1/namespaces", "POST", "{\"metadata\":{\"name\":\"" + NAMESPACE + "\"}}");
         editConfigMaps();
-        onSimulatedNode();
-        startKubeletServer();
+        onSimulatedNodes(1, true, this::deployAndDelete);
+        if (withLoad) {
+            onSimulatedNodes(LOAD_NODES, false, this::scheduleManyPods);
+        } else {
+            startKubeletServer();
+        }
     }
 
     /** Shortens the wait for the first log or exec. */
@@ -112,8 +130,13 @@ record TrainingWorkload(KubernetesClient client) {
         var unused = configMaps.list();
     }
 
-    /** The cluster's own node has no engine, so the Pods need another one. */
-    private void onSimulatedNode() throws InterruptedException {
+    private interface Step {
+        void run() throws InterruptedException;
+    }
+
+    /** The cluster's own node has no engine, so the Pods need others. */
+    private void onSimulatedNodes(int count, boolean runPods, Step step)
+            throws InterruptedException {
         var clock = Clock.systemUTC();
         var timers = DelayScheduler.timerThread("training-node");
         try (var events =
@@ -126,7 +149,7 @@ record TrainingWorkload(KubernetesClient client) {
                 var informers = new SharedInformers(client, events.skips());
                 var nodes =
                         new SimulatedNodes(
-                                List.of("training"),
+                                IntStream.range(0, count).mapToObj(i -> "training-" + i).toList(),
                                 Map.of(),
                                 ClusterIpFamily.IPV4,
                                 informers,
@@ -136,11 +159,19 @@ record TrainingWorkload(KubernetesClient client) {
                                         PodScript.NONE,
                                         clock,
                                         DelayScheduler.over(timers)))) {
-            nodes.register(_ ->
-                    SimulatedNodes.podCidrs(SimulatedNodes.podRange(1), ClusterIpFamily.IPV4, 1));
-            nodes.runPods();
+            nodes.register(index ->
+                    SimulatedNodes.podCidrs(
+                            SimulatedNodes.podRange(count + 1), ClusterIpFamily.IPV4, index + 1));
+            if (runPods) {
+                nodes.runPods();
+            } else {
+                informers.stop(WatchedResource.of(Pod.class));
+            }
             informers.start();
-            deployAndDelete();
+            var unused =
+                    timers.scheduleWithFixedDelay(
+                            nodes::sendHeartbeats, 0, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+            step.run();
         } finally {
             timers.shutdownNow();
         }
@@ -152,15 +183,36 @@ record TrainingWorkload(KubernetesClient client) {
         var pods = client.pods().inNamespace(NAMESPACE);
         await(
                 "the Pods",
+                WAIT,
                 () ->
                         pods.withField("status.phase", "Running").list().getItems().size()
                                 == REPLICAS);
         var deleted = client.apps().deployments().inNamespace(NAMESPACE).withName("web").delete();
-        await("their deletion", () -> pods.list().getItems().isEmpty());
+        await("their deletion", WAIT, () -> pods.list().getItems().isEmpty());
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        for (int i = 0; i < MAX_POLLS; i++) {
+    private void scheduleManyPods() throws InterruptedException {
+        var unused =
+                client.resourceList(application(LOAD_REPLICAS))
+                        .inNamespace(NAMESPACE)
+                        .serverSideApply();
+        var deployment = client.apps().deployments().inNamespace(NAMESPACE).withName("web");
+        var unbound = client.pods().inNamespace(NAMESPACE).withField("spec.nodeName", "");
+        var first = new ListOptionsBuilder().withLimit(1L).build();
+        await(
+                "the bindings",
+                LOAD_WAIT,
+                () -> {
+                    var status = deployment.get().getStatus();
+                    return status != null
+                            && Objects.equals(status.getReplicas(), LOAD_REPLICAS)
+                            && unbound.list(first).getItems().isEmpty();
+                });
+    }
+
+    private static void await(String what, Duration timeout, BooleanSupplier condition)
+            throws InterruptedException {
+        for (long end = System.nanoTime() + timeout.toNanos(); System.nanoTime() - end < 0; ) {
             if (condition.getAsBoolean()) {
                 return;
             }

@@ -20,6 +20,19 @@ import java.util.zip.CRC32C;
  */
 public record AotCache(Installation installation) {
 
+    /**
+     * The compiler options of a training run. Stopping at tier 2 halves the compilation work at
+     * startup, and hot code still reaches C2 later. AES-GCM is excluded because it is too slow
+     * without C2. Every start compiles all methods that the training compiled, so higher thresholds
+     * leave out those that run only a few hundred times.
+     */
+    public static final List<String> TRAINING_COMPILER_OPTIONS =
+            List.of(
+                    "-XX:TieredStopAtLevel=2",
+                    "-XX:CompileThresholdScaling=5",
+                    "-XX:CompileCommand=quiet",
+                    "-XX:CompileCommand=exclude,com.sun.crypto.provider.GaloisCounterMode*::*");
+
     private static final long TRAINING_HEAP_BYTES = 512L << 20;
 
     private static final int BUFFER_BYTES = 1 << 18;
@@ -147,20 +160,9 @@ public record AotCache(Installation installation) {
         return command;
     }
 
-    /**
-     * Returns the JVM options for the training run. Stopping at tier 2 halves the compilation work
-     * at startup, and hot code still reaches C2 later. AES-GCM is excluded because it is too slow
-     * without C2. Every start compiles all methods that the training compiled, so higher thresholds
-     * leave out those that run only a few hundred times.
-     */
     private static List<String> trainingOptions(String output) {
-        return List.of(
-                "-XX:TieredStopAtLevel=2",
-                "-XX:CompileThresholdScaling=5",
-                "-XX:CompileCommand=quiet",
-                "-XX:CompileCommand=exclude,com.sun.crypto.provider.GaloisCounterMode*::*",
-                "-XX:AOTCacheOutput=" + output,
-                "-Xlog:aot=off",
-                "-Xlog:cds=off");
+        var options = new ArrayList<>(TRAINING_COMPILER_OPTIONS);
+        options.addAll(List.of("-XX:AOTCacheOutput=" + output, "-Xlog:aot=off", "-Xlog:cds=off"));
+        return options;
     }
 }

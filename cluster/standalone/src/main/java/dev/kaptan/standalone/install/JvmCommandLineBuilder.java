@@ -5,6 +5,8 @@ import dev.kaptan.standalone.platform.Platform;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,31 +29,6 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
                     "kaptan-helpers",
                     "kaptan-support",
                     "snakeyaml-engine-");
-
-    private static final List<String> OPTIONS =
-            List.of(
-                    "-XX:+UseCompactObjectHeaders",
-                    "-Xss512k",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-XX:-UsePerfData",
-                    // Reduce inlining, which halves the C2 compiler's CPU time without slowing the
-                    // code.
-                    "-XX:MaxInlineLevel=6",
-                    "-XX:FreqInlineSize=80",
-                    "-XX:InlineSmallCode=800",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    // Disable key stretching, which takes 10% of startup time and is useless for
-                    // in-memory key stores.
-                    "-Dkeystore.pkcs12.keyPbeIterationCount=1",
-                    "-Dfile.encoding=UTF-8",
-                    // Jetty enumerates all locales when it starts. Without CLDR's there are few.
-                    "-Djava.locale.providers=SPI",
-                    "-Djava.awt.headless=true",
-                    // Allows Basic authentication at an HTTP proxy.
-                    "-Djdk.http.auth.tunneling.disabledSchemes=",
-                    // Stop each Spring context from reconfiguring the shared logging system.
-                    "-Dorg.springframework.boot.logging.LoggingSystem=none");
 
     /** A suite ends before the optimizing compiler, or compiling ahead of need, would pay off. */
     private static final List<String> TEST_SERVER_OPTIONS =
@@ -110,7 +87,9 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
     /** Returns a command line up to and including the main class. */
     List<String> command(List<String> extraOptions, String classPath, String mainClass) {
         var command = new ArrayList<>(List.of(program().toString()));
-        command.addAll(OPTIONS);
+        command.addAll(commonOptions());
+        // Stops each Spring context from reconfiguring the shared logging system.
+        command.add("-Dorg.springframework.boot.logging.LoggingSystem=none");
         if (Platform.current().isContainerHost()) {
             command.add("-XX:TrimNativeHeapInterval=60000"); // needs glibc
         }
@@ -118,6 +97,20 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
         command.addAll(extraOptions);
         command.addAll(List.of("-cp", classPath, mainClass));
         return command;
+    }
+
+    /** Reads the argument file that the service image also has. */
+    private static List<String> commonOptions() {
+        try (var file =
+                Objects.requireNonNull(
+                        JvmCommandLineBuilder.class.getResourceAsStream("jvm.options"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("-"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
