@@ -37,12 +37,13 @@ final class IndexedWatchers {
                 .add(cacheWatcher);
     }
 
-    void remove(CacheWatcher cacheWatcher) {
+    /** Returns whether the watcher was present. */
+    boolean remove(CacheWatcher cacheWatcher) {
         WatcherBucket bucket = bucketOf(cacheWatcher);
         Set<CacheWatcher> members = buckets.get(bucket);
-        if (members != null && members.remove(cacheWatcher) && members.isEmpty()) {
-            buckets.remove(bucket);
-        }
+        boolean removed = members != null && members.remove(cacheWatcher);
+        buckets.remove(bucket, Set.of());
+        return removed;
     }
 
     private static WatcherBucket bucketOf(CacheWatcher cacheWatcher) {

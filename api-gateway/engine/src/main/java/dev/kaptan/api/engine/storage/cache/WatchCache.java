@@ -29,9 +29,6 @@ public final class WatchCache implements AutoCloseable {
     private static final Duration PROGRESS_REQUEST_INTERVAL = Duration.ofMillis(100);
     private static final int RETRY_AFTER_SECONDS = 1;
 
-    /** A change to one key; {@code current} is null if the key was deleted. */
-    private record KeyChange(String key, @Nullable CachedObject current) {}
-
     private final KeyValueStore store;
     private final StoreRevisionReader barrier;
     private final EntryDecoder decoder;
@@ -371,12 +368,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     void unsubscribe(CacheWatcher cacheWatcher) {
-        lock.lock();
-        try {
-            indexedWatchers.remove(cacheWatcher);
-        } finally {
-            lock.unlock();
-        }
+        locked(() -> indexedWatchers.remove(cacheWatcher));
         cacheWatcher.end();
     }
 
@@ -437,7 +429,7 @@ public final class WatchCache implements AutoCloseable {
         /** Applies the events of one revision atomically, decoding them outside the lock. */
         @Override
         public void apply(long eventRevision, List<Event> events) {
-            List<KeyChange> changes = events.stream().map(this::decoded).toList();
+            List<KeyChange> changes = events.stream().map(e -> KeyChange.of(e, decoder)).toList();
             lock.lock();
             try {
                 if (eventRevision > newestEvent) {
@@ -448,15 +440,6 @@ public final class WatchCache implements AutoCloseable {
             } finally {
                 lock.unlock();
             }
-        }
-
-        private KeyChange decoded(Event event) {
-            return switch (event) {
-                case Event.Put(Entry entry, var previous) ->
-                        new KeyChange(entry.key(), decoder.decode(entry));
-                case Event.Delete(String key, long revision, var previous) ->
-                        new KeyChange(key, null);
-            };
         }
 
         private void applyChange(KeyChange change, long eventRevision) {
