@@ -150,7 +150,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         private final Duration pause;
 
         /** How long the progress request in flight may take; null if there is none. */
-        private @Nullable Duration progressPatience;
+        private @Nullable Duration progressTimeout;
 
         private long progressSentAt;
         private boolean responded;
@@ -172,14 +172,14 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
          */
         void requestProgress() {
             long now = System.nanoTime();
-            if (progressPatience != null && now - progressSentAt < progressPatience.toNanos()) {
+            if (progressTimeout != null && now - progressSentAt < progressTimeout.toNanos()) {
                 progressRequested = true;
                 return;
             }
-            progressPatience =
-                    progressPatience == null
+            progressTimeout =
+                    progressTimeout == null
                             ? INITIAL_BACKOFF
-                            : Backoff.doubled(progressPatience, MAX_BACKOFF);
+                            : Backoff.doubled(progressTimeout, MAX_BACKOFF);
             progressSentAt = now;
             progressRequested = false;
             send(
@@ -237,7 +237,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
                     return confirm(response);
                 }
                 if (response.getWatchId() == WHOLE_STREAM) {
-                    progressPatience = null;
+                    progressTimeout = null;
                     if (progressRequested) {
                         requestProgress();
                     }

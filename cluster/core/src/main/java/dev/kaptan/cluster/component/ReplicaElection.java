@@ -7,6 +7,7 @@ import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.election.LeaderElector;
 import dev.kaptan.client.election.LeaseClient;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.MonotonicClock;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
 
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
@@ -53,7 +53,7 @@ public final class ReplicaElection implements Component {
                         LeaseClient.over(client, NAMESPACE, LEASE),
                         new LeaderElector.Listener() {},
                         clock,
-                        () -> Instant.EPOCH.plusNanos(System.nanoTime()),
+                        new MonotonicClock(),
                         pause -> {
                             attempted.countDown();
                             Thread.sleep(pause);

@@ -56,10 +56,10 @@ final class InstanceSession implements AutoCloseable {
         var instanceRegistration = new InstanceRegistration(database, self);
         try {
             // The session of a lost predecessor holds the name until it counts as silent.
-            long patience =
+            long timeoutMillis =
                     database.settings().pollInterval().toMillis()
                             * (InstanceRegistration.MAX_MISSED_HEARTBEATS + 1);
-            for (long wait = patience;
+            for (long wait = timeoutMillis;
                     !instanceRegistration.claimName();
                     wait -= PAUSE.toMillis()) {
                 if (wait <= 0) {
