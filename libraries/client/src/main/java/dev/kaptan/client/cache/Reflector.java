@@ -26,6 +26,9 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
     /** Watches time out after five to ten minutes, as in client-go. */
     private static final int MIN_WATCH_SECONDS = 300;
 
+    /** An empty watch that is shorter has failed, as in client-go. Repeating it adds to the load. */
+    private static final Duration SHORT_WATCH = Duration.ofSeconds(1);
+
     private static final Duration UNSERVED_RETRY = Duration.ofMinutes(1);
 
     /**
@@ -113,12 +116,16 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
 
     private void watch(String from) throws IOException, InterruptedException {
         int seconds = MIN_WATCH_SECONDS + ThreadLocalRandom.current().nextInt(MIN_WATCH_SECONDS);
+        long begin = System.nanoTime();
         try (var body = server.watch(from, seconds)) {
             stream = body;
             var lines = new LineReader(body);
             for (var line = lines.next(); line != null && !stopped; line = lines.next()) {
                 apply(WatchEvent.parse(line, server.resource().type()));
                 failures = 0;
+            }
+            if (from.equals(position) && System.nanoTime() - begin < SHORT_WATCH.toNanos()) {
+                throw new IOException("the watch has ended at once, without an event");
             }
         } finally {
             stream = null;

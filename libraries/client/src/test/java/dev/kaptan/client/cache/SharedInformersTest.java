@@ -173,6 +173,16 @@ class SharedInformersTest {
     }
 
     @Test
+    void backsOffWhileTheServerEndsEachWatchAtOnce() throws Exception {
+        lines.addAll(List.of("END", "END", event("ADDED", item("c", "43"))));
+        long begin = System.nanoTime();
+        informers.start();
+        assertThat(next()).isEqualTo("+c");
+        assertThat(Duration.ofNanos(System.nanoTime() - begin))
+                .isGreaterThan(SharedInformers.BACKOFF.first().multipliedBy(3));
+    }
+
+    @Test
     void relistsWhenItsResourceVersionHasExpired() throws Exception {
         list = list("10", item("a", "5"), item("b", "6"));
         informers.start();
