@@ -216,7 +216,7 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
             }
             ended = true;
             if ((session || failed) && !loan.reset(values)) {
-                loan.giveBack();
+                loan.discard();
                 borrowInBackground();
             } else {
                 keep(loan);
@@ -275,13 +275,22 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
         }
 
         void giveBack() {
+            if (!reset(earlier)) {
+                discard();
+                return;
+            }
             try (connection) {
-                if (reset(earlier)) {
-                    connection.setAutoCommit(autoCommit);
-                    connection.setNetworkTimeout(Runnable::run, networkTimeout);
-                } else {
-                    connection.abort(Runnable::run); // the application must never get our settings
-                }
+                connection.setAutoCommit(autoCommit);
+                connection.setNetworkTimeout(Runnable::run, networkTimeout);
+            } catch (SQLException e) {
+                LOG.debug("failed to return a connection", e);
+            }
+        }
+
+        /** Ends a broken connection, because the application must never get our settings. */
+        void discard() {
+            try (connection) {
+                connection.abort(Runnable::run);
             } catch (SQLException e) {
                 LOG.debug("failed to close a broken connection", e);
             }
