@@ -35,7 +35,11 @@ public final class HeapShrinker implements AutoCloseable {
                         .start(() -> checkPeriodically(initial));
     }
 
+    /** Starts a shrinker that also keeps the heap of a busy process small. */
     public static HeapShrinker start() {
+        if (!NativeImage.ACTIVE) {
+            OldGenerationLimiter.install();
+        }
         return new HeapShrinker(HeapShrinkPolicy.initial());
     }
 

@@ -28,7 +28,7 @@ import java.util.List;
  * @param historyRetention how long old revisions stay readable, or 0s for no time limit
  * @param historyRevisions how many revisions stay readable, or 0 for no limit
  * @param historyLimit the heap size that old revisions may use before they are compacted early
- * @param segmentSize the size of each preallocated log file
+ * @param segmentSize the size of each preallocated log file, of which up to two stay in the heap
  * @param snapshotEvery the minimum number of log bytes between two snapshots
  * @param requestTimeout how long a write may take
  * @param electionTimeout how long a leader must be silent before a member may replace it; a member
@@ -53,7 +53,7 @@ public record StateProperties(
         @DefaultValue("5m") Duration historyRetention,
         @DefaultValue("0") long historyRevisions,
         @DefaultValue("64MB") DataSize historyLimit,
-        @DefaultValue("16MB") DataSize segmentSize,
+        @DefaultValue("8MB") DataSize segmentSize,
         @DefaultValue("32MB") DataSize snapshotEvery,
         @DefaultValue("7s") Duration requestTimeout,
         @DefaultValue("800ms") Duration electionTimeout,

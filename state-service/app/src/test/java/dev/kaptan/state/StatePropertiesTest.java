@@ -45,7 +45,7 @@ class StatePropertiesTest {
                                 Duration.ofMinutes(5),
                                 0,
                                 DataSize.ofMegabytes(64),
-                                DataSize.ofMegabytes(16),
+                                DataSize.ofMegabytes(8),
                                 DataSize.ofMegabytes(32),
                                 Duration.ofSeconds(7),
                                 Duration.ofMillis(800),

@@ -26,7 +26,9 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
     /** Watches time out after five to ten minutes, as in client-go. */
     private static final int MIN_WATCH_SECONDS = 300;
 
-    /** An empty watch that is shorter has failed, as in client-go. Repeating it adds to the load. */
+    /**
+     * An empty watch that is shorter has failed, as in client-go. Repeating it adds to the load.
+     */
     private static final Duration SHORT_WATCH = Duration.ofSeconds(1);
 
     private static final Duration UNSERVED_RETRY = Duration.ofMinutes(1);

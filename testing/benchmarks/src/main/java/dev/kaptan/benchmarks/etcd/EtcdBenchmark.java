@@ -41,6 +41,11 @@ public final class EtcdBenchmark implements Benchmark {
     @Option(names = "--members")
     private int members = 1;
 
+    @Option(
+            names = "--member-option",
+            description = "An argument of Kaptan's members, such as the engine and its database")
+    private List<String> memberOptions = List.of();
+
     @Option(names = "--directory")
     private String directoryName = "";
 
@@ -72,7 +77,9 @@ public final class EtcdBenchmark implements Benchmark {
             }
             return;
         }
-        var ours = MemberCommandLine.state(ServiceImage.trained(), directory, ports(port, members));
+        var ours =
+                MemberCommandLine.state(
+                        ServiceImage.trained(), directory, ports(port, members), memberOptions);
         var theirs =
                 MemberCommandLine.etcd(
                         Path.of(etcd),

@@ -55,12 +55,14 @@ record MemberCommandLine(String name, String endpoint, List<String> args) {
      *
      * @param ports the client ports; each member uses the next two ports for peers and metrics
      */
-    static List<MemberCommandLine> state(ServiceImage image, Path data, List<Integer> ports) {
+    static List<MemberCommandLine> state(
+            ServiceImage image, Path data, List<Integer> ports, List<String> options) {
         String cluster = cluster("state", ports);
-        var run = image.command(List.of("dev.kaptan.state.StateApplication"));
+        var run = new ArrayList<>(List.of("dev.kaptan.state.StateApplication"));
+        run.addAll(options);
         var commands = new ArrayList<MemberCommandLine>();
         for (int port : ports) {
-            var args = new ArrayList<>(run);
+            var args = new ArrayList<>(image.command(run));
             args.addAll(
                     List.of(
                             "--server.port=" + (port + 2),

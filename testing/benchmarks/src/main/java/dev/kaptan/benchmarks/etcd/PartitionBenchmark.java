@@ -50,7 +50,11 @@ public final class PartitionBenchmark implements Benchmark {
         try (var host = NetworkNamespaceHost.create("partition")) {
             markPeerConnections(host);
             var image = ServiceImage.trained();
-            start(host, MemberCommandLine.state(image, directory, KAPTAN), directory, members);
+            start(
+                    host,
+                    MemberCommandLine.state(image, directory, KAPTAN, List.of()),
+                    directory,
+                    members);
             start(
                     host,
                     MemberCommandLine.etcd(etcd.resolve("etcd"), directory, ETCD),

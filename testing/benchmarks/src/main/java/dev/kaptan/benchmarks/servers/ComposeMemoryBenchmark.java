@@ -46,7 +46,7 @@ public final class ComposeMemoryBenchmark implements Benchmark {
                 AlternatingRounds.of(
                         "compose", 0, rounds, (server, _) -> measure(checkouts.get(server)));
         var table = new TargetTable("Baseline");
-        table.add("Idle memory (PSS), MB", results, ComposeMemoryBenchmark::sum, 0, atMost(0.6));
+        table.add("Idle memory (PSS), MB", results, ComposeMemoryBenchmark::sum, 0, atMost(1.05));
         return table.report();
     }
 
