@@ -27,6 +27,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-plugin-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-model</artifactId>
+    </dependency>
     <!-- Build-time only. The generator of accessors needs none of its dependencies. -->
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -1,11 +1,7 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,12 +46,7 @@ public final class ManifestFiles {
      */
     public static List<Manifest> parse(String source, String text) {
         return ManifestParser.parse(source, text).stream()
-                .map(each ->
-                        new Manifest(
-                                source,
-                                (ObjectNode)
-                                        Json.parse(
-                                                ModelSerialization.SHARED.asJson(each.object()))))
+                .map(each -> new Manifest(source, each.json()))
                 .toList();
     }
 

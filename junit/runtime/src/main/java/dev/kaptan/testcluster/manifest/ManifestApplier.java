@@ -1,15 +1,11 @@
 package dev.kaptan.testcluster.manifest;
 
-import dev.kaptan.client.manifest.CrdEstablishedWaiter;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.junit.internal.ManifestText;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
-import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +36,7 @@ public record ManifestApplier(KubernetesClient client) {
                                     Comparator.comparing(
                                             each -> !FIRST.contains(each.object().getKind())))
                             .toList();
-            manifests.forEach(each -> apply(each, namespace));
+            manifests.forEach(each -> each.createOrReplace(client, namespace));
             var objects = manifests.stream().map(ManifestObject::object).toList();
             return objects.stream().allMatch(each -> each.getKind().equals(CRD))
                     ? objects.stream().map(each -> each.getMetadata().getName()).toList()
@@ -48,20 +44,5 @@ public record ManifestApplier(KubernetesClient client) {
         } catch (ManifestException invalid) {
             throw new IllegalArgumentException(invalid.getMessage());
         }
-    }
-
-    private void apply(ManifestObject manifest, String namespace) {
-        var object = manifest.object();
-        try {
-            var target = client.resource(object);
-            var placed =
-                    object.getMetadata().getNamespace() == null
-                            ? target.inNamespace(namespace)
-                            : target;
-            placed.fieldValidation(Validation.STRICT).createOr(NonDeletingOperation::update);
-        } catch (KubernetesClientException rejection) {
-            throw manifest.rejected(rejection);
-        }
-        CrdEstablishedWaiter.awaitEstablished(client, object);
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * Waits for CRDs to become established, since their custom resources may follow in the same
  * manifest.
  */
-public final class CrdEstablishedWaiter {
+final class CrdEstablishedWaiter {
     private static final int TIMEOUT_SECONDS = 30;
 
     private CrdEstablishedWaiter() {}
@@ -20,7 +20,7 @@ public final class CrdEstablishedWaiter {
      *
      * @throws io.fabric8.kubernetes.client.KubernetesClientTimeoutException after 30 s
      */
-    public static void awaitEstablished(KubernetesClient client, HasMetadata crd) {
+    static void awaitEstablished(KubernetesClient client, HasMetadata crd) {
         if (!crd.getKind().equals("CustomResourceDefinition")) {
             return;
         }

@@ -1,6 +1,9 @@
 package dev.kaptan.client.manifest;
 
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -10,16 +13,47 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** Finds the line number of a manifest field, given a path such as {@code spec.ports[0].port}. */
-final class FieldLineLocator {
+/**
+ * Finds the line of a field in a manifest, given a path such as {@code spec.ports[0].port}. It
+ * reads the text again, which only an error needs.
+ *
+ * @param document the index of the object's document in the text
+ * @param prefix the object's path in that document
+ */
+public record FieldLineLocator(String file, String text, int document, String prefix) {
+
     private static final Pattern STEP = Pattern.compile("\\[([^\\]]+)\\]|([^.\\[\\]]+)");
 
-    private FieldLineLocator() {}
+    FieldLineLocator below(String path) {
+        return new FieldLineLocator(file, text, document, prefix + path + ".");
+    }
+
+    /** Returns the start of a message about a field, such as {@code "a.yaml:7: "}. */
+    String location(String field) {
+        int line = line(field);
+        return file + (line == 0 ? "" : ":" + line) + ": ";
+    }
+
+    /** Returns the line of a field, counted from 1; 0 if it cannot be told. */
+    public int line(String field) {
+        var settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+        try {
+            int index = 0;
+            for (var node : new Compose(settings).composeAllFromString(text)) {
+                if (index++ == document) {
+                    return line(node, prefix + field);
+                }
+            }
+        } catch (YamlEngineException onlyKubectlReadsIt) {
+            // For example, a stream of JSON objects.
+        }
+        return 0;
+    }
 
     /**
      * Returns the first line of the field, or of its closest ancestor that is present in the file.
      */
-    static int line(Node document, String path) {
+    private static int line(Node document, String path) {
         Node place = document;
         Node value = document;
         var steps = STEP.matcher(path);
@@ -82,7 +116,7 @@ final class FieldLineLocator {
     }
 
     /** Returns the field's value, or null if the field is absent. */
-    static @Nullable Node value(MappingNode mapping, String field) {
+    private static @Nullable Node value(MappingNode mapping, String field) {
         var entry = entry(mapping, field);
         return entry == null ? null : entry.getValueNode();
     }
@@ -98,7 +132,7 @@ final class FieldLineLocator {
         return key instanceof ScalarNode scalar ? scalar.getValue() : null;
     }
 
-    static int line(Node node) {
+    private static int line(Node node) {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 }

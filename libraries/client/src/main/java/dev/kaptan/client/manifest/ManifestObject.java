@@ -2,11 +2,16 @@ package dev.kaptan.client.manifest;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.StatusCause;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 
-import org.snakeyaml.engine.v2.nodes.Node;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** One object in a manifest file, with the source positions of its fields. */
@@ -24,28 +29,64 @@ public final class ManifestObject {
                     "Could not find a registered handler for item",
                     "Could not find the metadata for the given apiVersion");
 
-    private final String file;
-    private final Node node;
+    private final FieldLineLocator source;
+    private final ObjectNode json;
     private final GenericKubernetesResource object;
 
-    ManifestObject(String file, Node node, GenericKubernetesResource object) {
-        this.file = file;
-        this.node = node;
+    ManifestObject(FieldLineLocator source, ObjectNode json, GenericKubernetesResource object) {
+        this.source = source;
+        this.json = json;
         this.object = object;
     }
 
+    /** Returns the object as kubectl would send it. */
+    public ObjectNode json() {
+        return json;
+    }
+
+    /** Returns the object that {@link #apply} and {@link #createOrReplace} send. */
     public GenericKubernetesResource object() {
         return object;
+    }
+
+    /**
+     * Sends a server-side apply that wins all conflicts. Waits until a CRD is established.
+     *
+     * @param namespace applies if the object specifies none
+     * @throws ManifestException if the server rejects it or does not respond
+     */
+    public void apply(KubernetesClient client, String namespace, String fieldManager) {
+        write(
+                client,
+                namespace,
+                target -> target.fieldManager(fieldManager).forceConflicts().serverSideApply());
+    }
+
+    /** Like {@link #apply}, but replaces an existing object whole, and allows a generated name. */
+    public void createOrReplace(KubernetesClient client, String namespace) {
+        write(client, namespace, target -> target.createOr(NonDeletingOperation::update));
+    }
+
+    private void write(
+            KubernetesClient client,
+            String namespace,
+            Consumer<NonDeletingOperation<GenericKubernetesResource>> request) {
+        try {
+            request.accept(
+                    client.resource(object)
+                            .inNamespace(
+                                    Objects.requireNonNullElse(
+                                            object.getMetadata().getNamespace(), namespace))
+                            .fieldValidation(Validation.STRICT));
+            CrdEstablishedWaiter.awaitEstablished(client, object);
+        } catch (KubernetesClientException rejection) {
+            throw new ManifestException(explanation(rejection), rejection);
+        }
     }
 
     /** Returns an exception for a field that failed client-side validation. */
     public ManifestException invalidField(String field, String message) {
         return new ManifestException(location(field) + message);
-    }
-
-    /** Returns an exception for a server rejection, with one line per reported cause. */
-    public ManifestException rejected(KubernetesClientException rejection) {
-        return new ManifestException(explanation(rejection), rejection);
     }
 
     private String explanation(KubernetesClientException rejection) {
@@ -93,6 +134,6 @@ public final class ManifestObject {
     }
 
     private String location(String field) {
-        return file + ":" + FieldLineLocator.line(node, field) + ": ";
+        return source.location(field);
     }
 }

@@ -1,40 +1,38 @@
 package dev.kaptan.client.manifest;
 
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.client.json.ModelSerialization;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
-import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
-
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Parses the objects in a YAML or JSON manifest. */
+/**
+ * Parses the objects in a manifest as kubectl does: a stream of YAML 1.1 documents, in which {@code
+ * 0400} is a number and {@code no} a boolean, or a stream of JSON objects.
+ */
 public final class ManifestParser {
+
     private static final Pattern NOT_IN_PATH = Pattern.compile("[/%?#]");
+
     private static final int MAX_PATH_DEPTH = 10;
 
-    private final String file;
     private final List<ManifestObject> objects = new ArrayList<>();
 
-    private ManifestParser(String file) {
-        this.file = file;
-    }
+    private ManifestParser() {}
 
     /**
      * Returns all objects in order, flattening any {@code List}.
@@ -43,58 +41,83 @@ public final class ManifestParser {
      * @throws ManifestException if the text is not a sequence of objects
      */
     public static List<ManifestObject> parse(String file, String text) {
-        var found = new ManifestParser(file);
-        var settings = LoadSettings.builder().setLabel(file).build();
-        try {
-            var nodes = new Compose(settings).composeAllFromString(text).iterator();
-            var values = new Load(settings).loadAllFromString(text).iterator();
-            while (nodes.hasNext() && values.hasNext()) {
-                var node = nodes.next();
-                var value = values.next();
-                if (value != null) {
-                    found.add(node, value);
-                }
+        var found = new ManifestParser();
+        var documents = documents(file, text);
+        for (int i = 0; i < documents.size(); i++) {
+            if (!documents.get(i).isNull()) {
+                found.add(new FieldLineLocator(file, text, i, ""), documents.get(i));
             }
-        } catch (MarkedYamlEngineException malformed) {
-            int line = malformed.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            throw new ManifestException(
-                    file + ":" + line + ": " + malformed.getProblem(), malformed);
-        } catch (YamlEngineException malformed) {
-            throw new ManifestException(file + ": " + malformed.getMessage(), malformed);
         }
         return List.copyOf(found.objects);
     }
 
-    private void add(Node node, Object value) {
-        var place = file + ":" + FieldLineLocator.line(node) + ": ";
-        if (!(node instanceof MappingNode mapping) || !(value instanceof Map<?, ?> fields)) {
-            throw new ManifestException(place + "expected an object with apiVersion and kind");
+    private static List<JsonNode> documents(String file, String text) {
+        if (text.stripLeading().startsWith("{")) {
+            try {
+                return JsonMapper.shared()
+                        .readerFor(JsonNode.class)
+                        .<JsonNode>readValues(text)
+                        .readAll();
+            } catch (JacksonException notJson) {
+                // It may be YAML in the flow style.
+            }
         }
-        if (String.valueOf(fields.get("kind")).endsWith("List")
-                && fields.get("items") instanceof List<?> items
-                && FieldLineLocator.value(mapping, "items") instanceof SequenceNode sequence) {
+        try {
+            return Yaml.parseAll(text.getBytes(StandardCharsets.UTF_8));
+        } catch (MalformedBodyException malformed) {
+            var problem = String.valueOf(malformed.getMessage());
+            throw new ManifestException(
+                    file
+                            + ":"
+                            + (problem.startsWith("line ")
+                                    ? problem.substring("line ".length())
+                                    : "1: " + problem),
+                    malformed);
+        }
+    }
+
+    private void add(FieldLineLocator source, JsonNode value) {
+        if (!(value instanceof ObjectNode fields)) {
+            throw new ManifestException(
+                    source.location("") + "expected an object with apiVersion and kind");
+        }
+        if (Json.text(fields, "kind").endsWith("List") && fields.has("items")) {
+            var items = fields.get("items");
             for (int i = 0; i < items.size(); i++) {
-                add(sequence.getValue().get(i), items.get(i));
+                add(source.below("items[" + i + "]"), items.path(i));
             }
             return;
         }
         for (var field : List.of("apiVersion", "kind", "metadata")) {
-            if (fields.get(field) == null) {
-                throw new ManifestException(place + "the object has no " + field);
+            if (!fields.hasNonNull(field)) {
+                throw new ManifestException(source.location("") + "the object has no " + field);
             }
         }
-        var object = read(mapping, value);
-        requireValidPathSegment(mapping, "metadata.name", object.getMetadata().getName());
-        requireValidPathSegment(mapping, "metadata.namespace", object.getMetadata().getNamespace());
-        objects.add(new ManifestObject(file, node, object));
+        var manifest = new ManifestObject(source, fields, read(source, fields));
+        var metadata = fields.get("metadata");
+        for (var field : List.of("name", "namespace")) {
+            requireText(manifest, "metadata." + field, metadata.path(field));
+            requirePathSegment(manifest, "metadata." + field, Json.text(metadata, field));
+        }
+        for (var map : List.of("labels", "annotations")) {
+            metadata.path(map)
+                    .forEachEntry((key, text) ->
+                            requireText(manifest, "metadata." + map + "[" + key + "]", text));
+        }
+        objects.add(manifest);
     }
 
-    private GenericKubernetesResource read(MappingNode node, Object value) {
+    private static GenericKubernetesResource read(FieldLineLocator source, ObjectNode fields) {
         try {
             return ModelSerialization.SHARED.unmarshal(
-                    ModelSerialization.SHARED.asJson(value), GenericKubernetesResource.class);
+                    fields.toString(), GenericKubernetesResource.class);
         } catch (RuntimeException unreadable) {
-            throw invalidField(node, unreadableField(unreadable), "has the wrong type", unreadable);
+            var field = unreadableField(unreadable);
+            throw new ManifestException(
+                    source.location(field)
+                            + (field.isEmpty() ? "the object" : field + ":")
+                            + " has the wrong type",
+                    unreadable);
         }
     }
 
@@ -112,37 +135,22 @@ public final class ManifestParser {
         return "";
     }
 
-    /** Rejects names that are unsafe in a URL path, because fabric8 does not escape them. */
-    private void requireValidPathSegment(MappingNode node, String field, @Nullable String name) {
-        if (name == null) {
-            return;
-        }
-        var sign = NOT_IN_PATH.matcher(name);
-        if (sign.find()) {
-            throw invalidField(
-                    node,
-                    field,
-                    "Invalid value: \"%s\": may not contain '%s'".formatted(name, sign.group()),
-                    null);
-        }
-        if (name.equals(".") || name.equals("..")) {
-            throw invalidField(
-                    node,
-                    field,
-                    "Invalid value: \"%s\": may not be '%s'".formatted(name, name),
-                    null);
+    /** fabric8 would turn the value into a string, which kubectl does not. */
+    private static void requireText(ManifestObject manifest, String field, JsonNode value) {
+        if (value.isNumber() || value.isBoolean()) {
+            throw manifest.invalidField(field, field + ": must be a string: put it in quotes");
         }
     }
 
-    private ManifestException invalidField(
-            MappingNode node, String field, String message, @Nullable Throwable cause) {
-        return new ManifestException(
-                "%s:%d: %s %s"
-                        .formatted(
-                                file,
-                                FieldLineLocator.line(node, field),
-                                field.isEmpty() ? "the object" : field + ":",
-                                message),
-                cause);
+    /** Rejects names that are unsafe in a URL path, because fabric8 does not escape them. */
+    private static void requirePathSegment(ManifestObject manifest, String field, String name) {
+        var invalid = "%s: Invalid value: \"%s\": may not ".formatted(field, name);
+        var sign = NOT_IN_PATH.matcher(name);
+        if (sign.find()) {
+            throw manifest.invalidField(field, invalid + "contain '" + sign.group() + "'");
+        }
+        if (name.equals(".") || name.equals("..")) {
+            throw manifest.invalidField(field, invalid + "be '" + name + "'");
+        }
     }
 }

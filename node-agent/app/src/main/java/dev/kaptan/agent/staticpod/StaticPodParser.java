@@ -3,6 +3,8 @@ package dev.kaptan.agent.staticpod;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.json.ModelCodecs;
 import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.client.manifest.ManifestException;
+import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -49,7 +51,7 @@ final class StaticPodParser {
      * @throws IllegalArgumentException if the text is not a Pod
      */
     static Pod read(String file, String text, String node) {
-        var pod = parse(text);
+        var pod = parse(file, text);
         var hash = hash(node, file, CANONICAL.writeValueAsString(pod));
         var meta = pod.getMetadata();
         var annotations = new HashMap<String, String>();
@@ -81,10 +83,17 @@ final class StaticPodParser {
                 .build();
     }
 
-    private static Pod parse(String text) {
+    private static Pod parse(String file, String text) {
         Object object;
         try {
-            object = ModelSerialization.SHARED.unmarshal(text);
+            var manifests = ManifestParser.parse(file, text);
+            object =
+                    manifests.isEmpty()
+                            ? null
+                            : ModelSerialization.SHARED.unmarshal(
+                                    manifests.getFirst().json().toString());
+        } catch (ManifestException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(RootCause.message(e), e);
         }

@@ -69,6 +69,15 @@ public final class Yaml {
         return YamlReader.read(yaml).tree();
     }
 
+    /**
+     * Parses all documents of a stream, each like {@link #parse}. An empty one is a null node.
+     *
+     * @throws MalformedBodyException if the text is not YAML
+     */
+    public static List<JsonNode> parseAll(byte[] yaml) {
+        return YamlReader.readAll(yaml);
+    }
+
     /** Parses a document that must be an object. */
     public static ObjectNode parseObject(byte[] yaml) {
         if (parse(yaml) instanceof ObjectNode object) {

@@ -27,11 +27,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * Reads the first document of a YAML stream, with anchors and merge keys, as upstream's parser
- * does.
- */
+/** Reads the documents of a YAML stream, with anchors and merge keys, as upstream's parser does. */
 final class YamlReader {
 
     private static final String TAGS = "tag:yaml.org,2002:";
@@ -66,8 +65,21 @@ final class YamlReader {
      * @throws MalformedBodyException if the text is not YAML
      */
     static Yaml.ParsedYaml read(byte[] yaml) {
+        return read(yaml, reader -> new Yaml.ParsedYaml(reader.document(), reader.duplicates));
+    }
+
+    static List<JsonNode> readAll(byte[] yaml) {
+        return read(
+                yaml,
+                reader ->
+                        Stream.generate(reader::document)
+                                .takeWhile(document -> !document.isMissingNode())
+                                .toList());
+    }
+
+    private static <T> T read(byte[] yaml, Function<YamlReader, T> documents) {
         try {
-            return readAllowingTabs(yaml);
+            return readAllowingTabs(yaml, documents);
         } catch (MarkedYamlEngineException e) {
             throw MalformedBodyException.of(
                     "line " + (line(e.getProblemMark()) + 1) + ": " + problem(e));
@@ -76,20 +88,16 @@ final class YamlReader {
         }
     }
 
-    private static Yaml.ParsedYaml readAllowingTabs(byte[] yaml) {
+    private static <T> T readAllowingTabs(byte[] yaml, Function<YamlReader, T> documents) {
         try {
-            return new YamlReader(yaml).parsed();
+            return documents.apply(new YamlReader(yaml));
         } catch (MarkedYamlEngineException e) {
             if (!e.getProblem().contains("(TAB)")) {
                 throw e;
             }
             String spaced = YamlTabs.toSpaces(new String(yaml, StandardCharsets.UTF_8), SETTINGS);
-            return new YamlReader(spaced.getBytes(StandardCharsets.UTF_8)).parsed();
+            return documents.apply(new YamlReader(spaced.getBytes(StandardCharsets.UTF_8)));
         }
-    }
-
-    private Yaml.ParsedYaml parsed() {
-        return new Yaml.ParsedYaml(document(), duplicates);
     }
 
     private static int line(Optional<Mark> mark) {
@@ -103,6 +111,7 @@ final class YamlReader {
     }
 
     private JsonNode document() {
+        anchors.clear();
         while (events.hasNext()) {
             if (events.next() instanceof NodeEvent first) {
                 return node(first);
