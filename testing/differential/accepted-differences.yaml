@@ -136,3 +136,18 @@
   reason: A limit of the engine, which always adds the user's groups from the image. The kubelet rejects the Pod on such an engine too.
   cases: '^node files: supplementalGroupsPolicy Strict.* on docker, step'
   values: .
+- area: API requests
+  difference: A `resourceVersion` that is no number gets 400 instead of 500.
+  reason: An artifact of upstream's storage, which reports the client's mistake as its own.
+  cases: '^crd wire (get|list) .*resourceVersion=None'
+  values: 'code: upstream 500, Kaptan 400'
+- area: API requests
+  difference: A create whose path has an empty namespace gets 405 instead of 422.
+  reason: An artifact of upstream's router, which matches the empty segment and leaves the error to validation.
+  cases: '^crd wire create .*empty namespace'
+  values: 'code: upstream 422, Kaptan 405'
+- area: API requests
+  difference: A server-side apply with a time or an integer that cannot be parsed gets 400 instead of 500.
+  reason: Upstream reports the client's mistake as its own.
+  cases: '^crd wire apply .*(Timestamp|Time|generation) '
+  values: 'code: upstream 500, Kaptan 400'

@@ -6,6 +6,7 @@ singular: csistoragecapacity
 scope: Namespaced
 storage: csistoragecapacities
 immutable: [nodeTopology, storageClassName]
+unconditionalUpdate: false
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Created At, type: date, path: .metadata.creationTimestamp, description: Time of creation}

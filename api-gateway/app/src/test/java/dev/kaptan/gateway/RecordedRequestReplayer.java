@@ -247,7 +247,7 @@ final class RecordedRequestReplayer {
                 .replaceFirst(
                         "\"name\":\"[^\"]*\",\"namespace\":\"[^\"]*\"", "\"name\":\"" + name + "\"")
                 .replace("\"786\"", "\"" + revision + "\"")
-                .replace("{time}", "2026-01-01T00:00:00Z");
+                .replace("{time}", "2026-01-01T00:00:00.000000Z");
     }
 
     private JsonNode object(String collection, String name) throws Exception {

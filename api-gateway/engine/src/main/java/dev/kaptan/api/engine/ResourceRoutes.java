@@ -34,6 +34,12 @@ final class ResourceRoutes {
      */
     static void require(Kind kind, ApiRequest request) {
         RequestInfo info = request.info();
+        if (kind.isTyped() && request.accept().equals("application/*")) {
+            throw ApiException.notAcceptable(List.of("application/json")); // as upstream's router
+        }
+        if (kind.namespaced() && hasEmptyNamespace(info) && !isCollectionRequest(info)) {
+            throw ApiException.badRequest("Namespace parameter required.");
+        }
         if (!exists(kind, info)) {
             throw !kind.isTyped() && info.insideNamespace() == kind.namespaced()
                     ? ApiException.notFound(kind.group(), kind.plural(), info.name())
@@ -58,6 +64,10 @@ final class ResourceRoutes {
                     default -> false;
                 };
         return hasHandler ? ApiException.unknownPath() : ApiException.noHandler();
+    }
+
+    private static boolean hasEmptyNamespace(RequestInfo info) {
+        return info.namespace().isEmpty() && info.path().contains("/namespaces//");
     }
 
     private static boolean exists(Kind kind, RequestInfo info) {

@@ -69,7 +69,7 @@ class PodStreamsTest {
                                 "192.0.2.7",
                                 10251,
                                 "n1",
-                                "/containerLogs/default/one/app?follow=true&tailLines=5",
+                                "/containerLogs/default/one/app?tailLines=5&follow=true",
                                 false));
     }
 

@@ -69,7 +69,7 @@ final class RandomObjects {
             return QUANTITIES[random.nextInt(QUANTITIES.length)];
         }
         return switch (schema.format()) {
-            case "date-time" -> "2026-01-01T0%d:00:00+02:00".formatted(random.nextInt(9));
+            case "date-time" -> "2026-01-01T0%d:00:00.000000+02:00".formatted(random.nextInt(9));
             case "byte" -> "YQ==";
             default -> WORDS[random.nextInt(WORDS.length)];
         };

@@ -33,7 +33,8 @@ interface CrdSuite {
                 new RuleSuite(),
                 new PatchSuite(),
                 new ApplySuite(),
-                new ResponseSuite());
+                new ResponseSuite(),
+                new WireSuite());
     }
 
     /** Prepares a server and returns the results of the cases, in their order. */

@@ -18,11 +18,11 @@ import java.util.Objects;
 /**
  * An object whose fields the generated cases vary. {@code examples/README.md} describes the format.
  */
-record Example(String name, ObjectNode declaration) {
+public record Example(String name, ObjectNode declaration) {
     private static final Path DIRECTORY = Path.of("examples");
 
     /** Returns all examples, ordered by file name. */
-    static List<Example> all() throws IOException {
+    public static List<Example> all() throws IOException {
         var examples = new ArrayList<Example>();
         try (var files = Files.list(DIRECTORY)) {
             for (var file :
@@ -35,7 +35,7 @@ record Example(String name, ObjectNode declaration) {
         return examples;
     }
 
-    String kind() {
+    public String kind() {
         return name.substring(0, name.indexOf('/'));
     }
 
@@ -53,7 +53,7 @@ record Example(String name, ObjectNode declaration) {
     }
 
     /** Returns the object to create. */
-    ObjectNode object() {
+    public ObjectNode object() {
         var object = Json.object().put("apiVersion", apiVersion()).put("kind", kind());
         object.setAll((ObjectNode) declaration.required("object").deepCopy());
         object.withObject("metadata").putIfAbsent("name", object.stringNode(id()));
@@ -83,11 +83,11 @@ record Example(String name, ObjectNode declaration) {
      * Returns whether the example is only created, because its kind is not stored or it is
      * incomplete.
      */
-    boolean isCreateOnly() {
+    public boolean isCreateOnly() {
         return declaration.path("createOnly").asBoolean(false);
     }
 
-    String collectionPath() {
+    public String collectionPath() {
         var prefix = apiVersion().equals("v1") ? "/api/v1" : "/apis/" + apiVersion();
         if (declaration.has("path")) {
             return declaration.get("path").asString().replace("NAMESPACE", id());
@@ -98,7 +98,7 @@ record Example(String name, ObjectNode declaration) {
         return prefix + (kind.namespaced() ? "/namespaces/" + id() : "") + "/" + kind.plural();
     }
 
-    String objectPath() {
+    public String objectPath() {
         return collectionPath() + "/" + Json.text(object(), "metadata", "name");
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 /**
  * Runs the cases of one example on one server. Every case is a dry run, so none affects another.
  */
-final class ExampleSession {
+public final class ExampleSession {
     private static final String DRY_RUN = "?dryRun=All";
 
     private final ApiClient server;
@@ -31,7 +31,7 @@ final class ExampleSession {
      * Creates the example's namespace, with a ServiceAccount and the objects that the example
      * needs.
      */
-    ExampleSession(ApiClient server, Example example) {
+    public ExampleSession(ApiClient server, Example example) {
         this.server = server;
         this.example = example;
         object = example.object();
@@ -81,7 +81,8 @@ final class ExampleSession {
         return Request.put(objectPath + subresource + DRY_RUN, write.applyTo(current));
     }
 
-    private void store() {
+    /** Creates the example, with its status. */
+    public void store() {
         var current = create(collectionPath, object);
         if (!example.status().isMissingNode()) {
             var patch = Json.object().set("status", example.status());

@@ -81,7 +81,9 @@ final class KindIndexReader {
     /** Creates the strategy from the declaration's {@code immutable} or {@code strategy} field. */
     private static KindStrategy strategy(JsonNode json, KubernetesRelease release) {
         return json.has("immutable")
-                ? new ImmutableFieldsStrategy(strings(json.path("immutable")))
+                ? new ImmutableFieldsStrategy(
+                        strings(json.path("immutable")),
+                        json.path("unconditionalUpdate").asBoolean(true))
                 : KindStrategyFactory.named(json.path("strategy").asString(""), release);
     }
 

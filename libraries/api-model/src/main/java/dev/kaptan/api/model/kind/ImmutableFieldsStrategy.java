@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param paths dotted paths, for example {@code spec.selector}
  */
-public record ImmutableFieldsStrategy(List<String> paths) implements KindStrategy {
+public record ImmutableFieldsStrategy(List<String> paths, boolean allowsUnconditionalUpdate)
+        implements KindStrategy {
 
     public ImmutableFieldsStrategy {
         paths = List.copyOf(paths);

@@ -112,31 +112,31 @@ public record OutputFormat(
      * @param accept the Accept header; JSON is used if it lists no supported format
      */
     public static OutputFormat ofStatus(String accept) {
-        return accepted(accept, IncludeObjectPolicy.METADATA)
+        return accepted(accept)
                 .filter(format -> format.view() == View.OBJECT)
                 .findFirst()
                 .orElse(JSON);
     }
 
     private static OutputFormat negotiate(ApiRequest request, Predicate<OutputFormat> offered) {
-        IncludeObjectPolicy include = include(request.query().first("includeObject"));
         boolean subresource = !request.info().subresource().isEmpty();
-        if (request.accept().equals("*/*") || request.accept().equals(Syntax.JSON.mediaType())) {
-            return new OutputFormat(Syntax.JSON, View.OBJECT, include, subresource);
-        }
-        return accepted(request.accept(), include)
-                .filter(offered)
-                .map(each -> new OutputFormat(each.syntax(), each.view(), include, subresource))
-                .findFirst()
-                .orElseThrow(() -> ApiException.notAcceptable(OFFERED));
+        var format =
+                request.accept().equals("*/*") || request.accept().equals(Syntax.JSON.mediaType())
+                        ? JSON
+                        : accepted(request.accept())
+                                .filter(offered)
+                                .findFirst()
+                                .orElseThrow(() -> ApiException.notAcceptable(OFFERED));
+        var include = format.view() == View.TABLE ? request.query().first("includeObject") : "";
+        return new OutputFormat(format.syntax(), format.view(), include(include), subresource);
     }
 
     /** Returns the supported formats that the client accepts, most preferred first. */
-    private static Stream<OutputFormat> accepted(String accept, IncludeObjectPolicy include) {
+    private static Stream<OutputFormat> accepted(String accept) {
         return Arrays.stream(accept.split(","))
                 .map(AcceptClause::parse)
                 .sorted(Comparator.comparingDouble(AcceptClause::quality).reversed())
-                .map(clause -> clause.format(include))
+                .map(AcceptClause::format)
                 .filter(Objects::nonNull);
     }
 
@@ -184,13 +184,13 @@ public record OutputFormat(
             }
         }
 
-        @Nullable OutputFormat format(IncludeObjectPolicy include) {
+        @Nullable OutputFormat format() {
             Syntax syntax = syntax();
             View view = view();
             boolean served = syntax != Syntax.PROTOBUF || view != View.TABLE;
             return syntax == null || view == null || !served
                     ? null
-                    : new OutputFormat(syntax, view, include);
+                    : new OutputFormat(syntax, view, IncludeObjectPolicy.METADATA);
         }
 
         private @Nullable Syntax syntax() {

@@ -1,5 +1,9 @@
 package dev.kaptan.api.engine.endpoints.request;
 
+import dev.kaptan.api.model.status.ApiException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Map;
 
@@ -22,16 +26,27 @@ public record QueryParameters(Map<String, List<String>> values) {
         return values.getOrDefault(name, List.of());
     }
 
-    /**
-     * Parses a boolean parameter. It is false if absent, "0", "f" or "false", and true otherwise.
-     */
+    /** Parses a boolean parameter. It is false if absent, "0" or "false", and true otherwise. */
     public boolean flag(String name) {
-        if (!values.containsKey(name)) {
-            return false;
+        return has(name) && !first(name).equals("0") && !first(name).equalsIgnoreCase("false");
+    }
+
+    /** Returns whether a parameter is present, even without a value. */
+    public boolean has(String name) {
+        return values.containsKey(name);
+    }
+
+    /**
+     * Parses an integer parameter. Returns null if it is absent.
+     *
+     * @throws ApiException BadRequest if it is empty or malformed
+     */
+    public @Nullable Long number(String name) {
+        try {
+            return has(name) ? Long.valueOf(first(name)) : null;
+        } catch (NumberFormatException e) {
+            throw ApiException.badRequest(
+                    "strconv.ParseInt: parsing \"" + first(name) + "\": invalid syntax");
         }
-        return switch (first(name)) {
-            case "0", "false", "False", "FALSE", "f", "F" -> false;
-            default -> true;
-        };
     }
 }

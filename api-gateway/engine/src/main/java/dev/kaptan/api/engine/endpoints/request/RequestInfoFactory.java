@@ -29,7 +29,15 @@ public final class RequestInfoFactory {
      */
     public static RequestInfo parse(String method, String path, QueryParameters query) {
         List<String> parts = new ArrayList<>(Arrays.asList(path.split("/", -1)));
-        parts.removeIf(String::isEmpty);
+        if (hasEmptySegment(path)) {
+            return nonResource(method, path, List.of(), false, false);
+        }
+        if (parts.size() > 1 && parts.getFirst().isEmpty()) {
+            parts.removeFirst();
+        }
+        while (!parts.isEmpty() && parts.getLast().isEmpty()) {
+            parts.removeLast();
+        }
         boolean core = !parts.isEmpty() && parts.getFirst().equals("api");
         boolean grouped = !parts.isEmpty() && parts.getFirst().equals("apis");
         if ((core && parts.size() >= 3) || (grouped && parts.size() >= 4)) {
@@ -39,6 +47,17 @@ public final class RequestInfoFactory {
                     method, path, query, group, version, parts.subList(core ? 2 : 3, parts.size()));
         }
         return nonResource(method, path, parts, core, grouped);
+    }
+
+    /**
+     * Returns whether a doubled slash keeps the path from matching a route. It may stand for the
+     * namespace, which generated clients leave empty to list all, or in the path of a proxy.
+     */
+    private static boolean hasEmptySegment(String path) {
+        return path.contains("//")
+                && path.replaceFirst("/namespaces//(?=[^/])", "/")
+                        .replaceFirst("(/[^/]+/proxy)/.*|/+$", "$1")
+                        .contains("//");
     }
 
     private static RequestInfo nonResource(

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The validated options of a list or watch; <a
@@ -92,13 +93,11 @@ public record ListOptions(
                 selection(resource, info, query),
                 revision(query.first("resourceVersion")),
                 match,
-                (int) number(query, "limit"),
+                Math.clamp(number(query, "limit"), 0, Integer.MAX_VALUE),
                 query.first("continue"),
                 number(query, "timeoutSeconds"),
                 query.flag("allowWatchBookmarks"),
-                query.first("sendInitialEvents").isEmpty()
-                        ? null
-                        : query.flag("sendInitialEvents"));
+                query.has("sendInitialEvents") ? query.flag("sendInitialEvents") : null);
     }
 
     private static ObjectSelection selection(
@@ -116,13 +115,7 @@ public record ListOptions(
     }
 
     private static long number(QueryParameters query, String name) {
-        String text = query.first(name);
-        try {
-            return text.isEmpty() ? 0 : Math.max(0, Long.parseLong(text));
-        } catch (NumberFormatException e) {
-            throw ApiException.badRequest(
-                    "strconv.ParseInt: parsing \"" + text + "\": invalid syntax");
-        }
+        return Math.max(0, Objects.requireNonNullElse(query.number(name), 0L));
     }
 
     private static @Nullable Long revision(String text) {

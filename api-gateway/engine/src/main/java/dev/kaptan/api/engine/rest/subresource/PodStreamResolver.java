@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.rest.subresource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.authorization.PermissionChecker;
+import dev.kaptan.api.engine.endpoints.output.OutputFormat;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
@@ -12,6 +13,7 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,15 +32,9 @@ public final class PodStreamResolver {
      * The query parameters of {@code pods/log} that the kubelet's {@code containerLogs} accepts.
      */
     private static final List<String> LOG_PARAMETERS =
-            List.of(
-                    "follow",
-                    "previous",
-                    "timestamps",
-                    "sinceSeconds",
-                    "sinceTime",
-                    "tailLines",
-                    "limitBytes",
-                    "stream");
+            List.of("sinceSeconds", "sinceTime", "tailLines", "limitBytes", "stream");
+
+    private static final List<String> LOG_FLAGS = List.of("follow", "previous", "timestamps");
 
     private final ServedResources resources;
     private final PermissionChecker permissions;
@@ -49,9 +45,10 @@ public final class PodStreamResolver {
     }
 
     public ApiResponse log(ServedResource pods, ApiRequest request) {
-        ObjectNode pod = pod(pods, request);
         QueryParameters query = request.query();
-        requireLogOptions(query);
+        requireLogOptions(request.info().name(), query);
+        OutputFormat.negotiateObject(request);
+        ObjectNode pod = pod(pods, request);
         String container = PodContainerResolver.choose(pod, query.first("container"));
         if (Json.text(pod, "spec", "nodeName").isEmpty()) {
             return new ApiResponse.Document(
@@ -67,21 +64,35 @@ public final class PodStreamResolver {
                 parameters.add(name + "=" + encoded(query.first(name)));
             }
         }
+        LOG_FLAGS.stream().filter(query::flag).forEach(name -> parameters.add(name + "=true"));
         return onNode(pod, path("containerLogs", pod, container), parameters, false);
     }
 
-    private static void requireLogOptions(QueryParameters query) {
-        if (!query.first("sinceSeconds").isEmpty() && !query.first("sinceTime").isEmpty()) {
-            throw ApiException.badRequest(
-                    "at most one of `sinceTime` or `sinceSeconds` may be specified");
+    private static void requireLogOptions(String pod, QueryParameters query) {
+        var causes = new ArrayList<Cause>();
+        requireAtLeast(query, "tailLines", 0, "must be greater than or equal to 0", causes);
+        requireAtLeast(query, "limitBytes", 1, "must be greater than 0", causes);
+        if (query.has("sinceSeconds") && !query.first("sinceTime").isEmpty()) {
+            causes.add(
+                    new Cause(
+                            "FieldValueForbidden",
+                            "Forbidden: at most one of `sinceTime` or `sinceSeconds` may be"
+                                    + " specified",
+                            "[]"));
+        } else {
+            requireAtLeast(query, "sinceSeconds", 1, "must be greater than 0", causes);
         }
-        for (String name : List.of("tailLines", "limitBytes", "sinceSeconds")) {
-            String text = query.first(name);
-            if (!text.isEmpty() && !text.matches("\\d+")) {
-                throw ApiException.badRequest(
-                        "%s: Invalid value: \"%s\": must be greater than or equal to 0"
-                                .formatted(name, text));
-            }
+        if (!causes.isEmpty()) {
+            throw ApiException.invalid("", "PodLogOptions", pod, causes);
+        }
+    }
+
+    private static void requireAtLeast(
+            QueryParameters query, String name, long least, String rule, List<Cause> causes) {
+        var value = query.number(name);
+        if (value != null && value < least) {
+            causes.add(
+                    new Cause("FieldValueInvalid", "Invalid value: " + value + ": " + rule, name));
         }
     }
 

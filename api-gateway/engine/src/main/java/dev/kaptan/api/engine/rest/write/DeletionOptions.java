@@ -153,11 +153,16 @@ public record DeletionOptions(
 
     private static ObjectNode fromQuery(QueryParameters query) {
         ObjectNode options = Json.object();
-        for (String name : List.of("gracePeriodSeconds", "propagationPolicy", "orphanDependents")) {
-            if (!query.first(name).isEmpty()) {
-                options.put(name, query.first(name));
-            }
+        options.put("gracePeriodSeconds", query.number("gracePeriodSeconds"));
+        if (query.has("propagationPolicy")) {
+            options.put("propagationPolicy", query.first("propagationPolicy"));
         }
+        if (query.has("orphanDependents")) {
+            options.put("orphanDependents", query.flag("orphanDependents"));
+        }
+        options.putObject("preconditions")
+                .put("uid", query.first("uid"))
+                .put("resourceVersion", query.first("resourceVersion"));
         return options;
     }
 

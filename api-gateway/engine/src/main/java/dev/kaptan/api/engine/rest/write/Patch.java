@@ -5,6 +5,7 @@ import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.GoValueFormatter;
+import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.Kind;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The parsed body of a PATCH request: a JSON patch, a merge patch or a strategic merge patch. */
 public final class Patch {
@@ -126,8 +128,25 @@ public final class Patch {
         return switch (type) {
             case JSON -> jsonPatched(object);
             case MERGE -> MergePatch.apply(object, patch);
-            default -> StrategicMergePatch.apply(object, (ObjectNode) patch, kind.schema());
+            default -> strategicallyPatched(kind, object);
         };
+    }
+
+    /**
+     * Upstream converts the result to the type of the target without JSON. So the patch's kind and
+     * apiVersion do not matter, and 2.0 is an integer.
+     */
+    private JsonNode strategicallyPatched(Kind kind, ObjectNode object) {
+        var changes = ((ObjectNode) patch).deepCopy();
+        try {
+            GoValueNormalizer.normalizeNumbers(changes);
+        } catch (MalformedBodyException e) {
+            throw ApiException.badRequest("error decoding patch: " + e.getMessage());
+        }
+        Stream.of("kind", "apiVersion")
+                .filter(field -> changes.path(field).isString())
+                .forEach(changes::remove);
+        return StrategicMergePatch.apply(object, changes, kind.schema());
     }
 
     /** Upstream does not tell a client why a JSON patch does not apply. */
@@ -145,6 +164,10 @@ public final class Patch {
         }
         if (kind.strategy().customSchema() != null) {
             requireKind(kind, object);
+        } else if (!type.equals(STRATEGIC) && Json.text(object, "apiVersion").isEmpty()) {
+            throw ApiException.badRequest(
+                    "the API version in the data () does not match the expected API version (%s)"
+                            .formatted(kind.apiVersion()));
         }
         try {
             return ObjectDecoder.check(

@@ -30,7 +30,7 @@ public final class PatchHandler {
             return applying.serve(resource, request, writeScope);
         }
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
-        if (!request.query().first("force").isEmpty()) {
+        if (request.query().has("force")) {
             throw FieldManagerName.invalid(
                     request,
                     "force",

@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Decodes request bodies into objects. */
 public final class RequestBodyDecoder {
@@ -21,6 +22,10 @@ public final class RequestBodyDecoder {
             List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
 
     private static final List<String> FIELD_VALIDATIONS = List.of("Ignore", "Strict", "Warn");
+
+    /** A media type with parameters that Go's mime package accepts. */
+    private static final Pattern PARAMETERS =
+            Pattern.compile("[^;]*(?:; *[-\\w.*]+ *= *(?:[^;\\s\"]+|\"[^\"]*\") *)*+;? *");
 
     private RequestBodyDecoder() {}
 
@@ -62,8 +67,11 @@ public final class RequestBodyDecoder {
     }
 
     static BodyFormat format(String contentType) {
+        if (contentType.indexOf(';') >= 0 && !PARAMETERS.matcher(contentType).matches()) {
+            throw ApiException.unsupportedMediaType(ACCEPTED);
+        }
         return switch (mediaType(contentType)) {
-            case "", "application/json", "*/*" -> BodyFormat.JSON;
+            case "", "application/json" -> BodyFormat.JSON;
             case "application/yaml" -> BodyFormat.YAML;
             case "application/vnd.kubernetes.protobuf" -> BodyFormat.PROTOBUF;
             default -> throw ApiException.unsupportedMediaType(ACCEPTED);

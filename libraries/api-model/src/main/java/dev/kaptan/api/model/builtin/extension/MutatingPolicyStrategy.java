@@ -10,6 +10,11 @@ import dev.kaptan.api.model.validation.Field;
 public final class MutatingPolicyStrategy extends GenerationStrategy {
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field policy) {
         Field spec = policy.get("spec");
         AdmissionPolicyValidation.validatePolicy(spec);

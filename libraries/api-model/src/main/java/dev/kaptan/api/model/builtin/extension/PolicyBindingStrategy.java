@@ -18,6 +18,11 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
     }
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field binding) {
         Field spec = binding.get("spec");
         AdmissionPolicyValidation.validateBinding(spec);

@@ -22,6 +22,11 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
             List.of("Forbidden", "Invalid", "RequestEntityTooLarge");
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field policy) {
         Field spec = policy.get("spec");
         AdmissionPolicyValidation.validatePolicy(spec);

@@ -22,6 +22,11 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
     private static final int MIN_NAME_SEGMENTS = 3;
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field configuration) {
         Set<String> names = new HashSet<>();
         for (Field webhook : configuration.get("webhooks").items()) {

@@ -13,6 +13,11 @@ import java.util.List;
 /** The strategy for RuntimeClasses, whose overhead and tolerations must be valid in a Pod. */
 public final class RuntimeClassStrategy implements KindStrategy {
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field runtime) {
 
         ResourceRequirementsValidation.validateOverhead(

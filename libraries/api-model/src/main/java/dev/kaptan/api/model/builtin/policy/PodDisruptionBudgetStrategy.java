@@ -19,6 +19,11 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
 
     /** Upstream requires only that the name is a valid path segment. */
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
     }

@@ -15,6 +15,11 @@ public final class CsiDriverStrategy implements KindStrategy {
     private static final long MIN_TOKEN_EXPIRATION = 600;
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field driver) {
         Field modes = driver.get("spec", "volumeLifecycleModes");
         modes.items()

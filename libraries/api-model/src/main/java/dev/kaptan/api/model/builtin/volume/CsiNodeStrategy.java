@@ -19,6 +19,11 @@ public record CsiNodeStrategy(KubernetesRelease release) implements KindStrategy
     private static final int MAX_NODE_ID_LENGTH = 256;
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field node) {
         Field drivers = node.get("spec", "drivers");
         drivers.requireUnique(driver -> driver.get("name"));

@@ -17,6 +17,11 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
             "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
 
     @Override
+    public boolean allowsUnconditionalUpdate() {
+        return false;
+    }
+
+    @Override
     public void validateCreate(Field attachment) {
         Field source = attachment.get("spec", "source");
         Field name = source.get("persistentVolumeName");
