@@ -1,9 +1,11 @@
 package dev.kaptan.client.boot;
 
+import dev.kaptan.service.certificate.CertificateSubject;
 import dev.kaptan.service.http.ConnectionLimits;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
+import io.fabric8.kubernetes.api.model.authentication.UserInfoBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewSpec;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewSpecBuilder;
@@ -20,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -62,9 +65,29 @@ public final class DelegatedAuthorizer {
             HttpServletRequest request,
             Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
         var token = token(request);
-        if (token == null) {
-            return HttpServletResponse.SC_UNAUTHORIZED;
-        }
+        return token == null
+                ? HttpServletResponse.SC_UNAUTHORIZED
+                : authorize(request, () -> authenticate(token), attributes);
+    }
+
+    /** Like the other method, for a client whose certificate the server has verified. */
+    public int authorize(
+            HttpServletRequest request,
+            CertificateSubject client,
+            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
+        var user =
+                new UserInfoBuilder()
+                        .withUsername(client.user())
+                        .withGroups(client.organizations())
+                        .addToGroups("system:authenticated")
+                        .build();
+        return authorize(request, () -> client.user() == null ? null : user, attributes);
+    }
+
+    private int authorize(
+            HttpServletRequest request,
+            Supplier<@Nullable UserInfo> authentication,
+            Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
         var queue = queues.get(Math.floorMod(request.getRemoteAddr().hashCode(), QUEUES));
         int verdict =
                 withPermit(
@@ -72,7 +95,8 @@ public final class DelegatedAuthorizer {
                         () ->
                                 ConnectionLimits.isAbandoned(request::getAttribute)
                                         ? HttpServletResponse.SC_SERVICE_UNAVAILABLE
-                                        : withPermit(permits, () -> review(token, attributes)));
+                                        : withPermit(
+                                                permits, () -> review(authentication, attributes)));
         if (verdict == HttpServletResponse.SC_OK) {
             ConnectionLimits.markAuthenticated(request::getAttribute);
         }
@@ -95,10 +119,10 @@ public final class DelegatedAuthorizer {
     }
 
     private int review(
-            String token,
+            Supplier<@Nullable UserInfo> authentication,
             Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes) {
         try {
-            var user = authenticate(token);
+            var user = authentication.get();
             if (user == null) {
                 return HttpServletResponse.SC_UNAUTHORIZED;
             }

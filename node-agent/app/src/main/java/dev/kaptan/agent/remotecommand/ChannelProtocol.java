@@ -3,9 +3,11 @@ package dev.kaptan.agent.remotecommand;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /** The WebSocket subprotocols for exec and attach, newest first. */
 public enum ChannelProtocol {
@@ -27,6 +29,13 @@ public enum ChannelProtocol {
 
     public static String[] names() {
         return Arrays.stream(values()).map(protocol -> protocol.wire).toArray(String[]::new);
+    }
+
+    /** Chooses the first offer that is served. As upstream, prefers v5 wherever it stands. */
+    public static Optional<String> choose(List<String> offered, List<String> served) {
+        return offered.stream()
+                .filter(served::contains)
+                .min(Comparator.comparing(name -> !name.equals(V5.wire)));
     }
 
     /** Returns the negotiated protocol; {@link #PLAIN} for clients that offer none. */
@@ -56,24 +65,6 @@ public enum ChannelProtocol {
         return ByteBuffer.allocate(encoded.length + 1)
                 .put((byte) ('0' + channel))
                 .put(encoded)
-                .flip();
-    }
-
-    /**
-     * Decodes a text message to a binary frame.
-     *
-     * @throws IllegalArgumentException if it is not valid base64
-     */
-    public static ByteBuffer parse(String message) {
-        if (message.isEmpty()) {
-            return ByteBuffer.allocate(0);
-        }
-        var data =
-                Base64.getDecoder()
-                        .decode(message.substring(1).getBytes(StandardCharsets.ISO_8859_1));
-        return ByteBuffer.allocate(data.length + 1)
-                .put((byte) (message.charAt(0) - '0'))
-                .put(data)
                 .flip();
     }
 }

@@ -67,6 +67,11 @@ public final class ExecChannels {
         writer.send(channel, data, length);
     }
 
+    /** Tells a WebSocket client that the streams are open, on the first one that it reads. */
+    public void sendReady(boolean stdout, boolean stderr) throws IOException {
+        send(stdout ? STDOUT : stderr ? STDERR : ERROR, new byte[0], 0);
+    }
+
     /** Sends the output of a command that has already exited, then its exit code. */
     public void sendResult(ExecResult result) throws IOException {
         if (result.stdout().length > 0) {

@@ -1,7 +1,6 @@
 package dev.kaptan.agent.remotecommand;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -43,12 +42,8 @@ class ExecChannelsTest {
     }
 
     @Test
-    void writesAndReadsTextMessages() throws IOException {
+    void writesTextMessages() throws IOException {
         assertThat(sent(ChannelProtocol.PLAIN_BASE64, 0)).containsExactly("1aGk=");
-        assertThat(ChannelProtocol.parse("0aGk=").array()).containsExactly(0, 'h', 'i');
-        assertThat(ChannelProtocol.parse("").hasRemaining()).isFalse();
-        assertThatThrownBy(() -> ChannelProtocol.parse("0*"))
-                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.kaptan.differential.node;
 
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
-import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,7 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -24,7 +22,6 @@ class KubeletComparisonTest {
     private static final int ATTEMPTS = Integer.getInteger("kaptan.node.attempts", 3);
 
     private static final int MAX_SHRUNK = Integer.getInteger("kaptan.node.shrunk", 5);
-    private static final Duration START = Duration.ofMinutes(6);
 
     private final KubeletRecordings recordings = new KubeletRecordings();
     private LiveNode kubelet;
@@ -33,20 +30,11 @@ class KubeletComparisonTest {
     @Test
     void everyDifferenceHasAStatedReason(@TempDir Path directory) throws IOException {
         var running = System.getProperty("kaptan.node.kubeconfig");
-        var upstream = directory.resolve("upstream").toString();
-        try {
-            if (running == null) {
-                ExternalCommand.of("../upstream/run", "start", upstream, "busybox:1.36")
-                        .run(START)
-                        .orThrow();
-            }
-            compare(
-                    running == null ? Path.of(upstream, "super-admin.conf") : Path.of(running),
-                    directory);
-        } finally {
-            if (running == null) {
-                ExternalCommand.of("../upstream/run", "stop", upstream).run(START).orThrow();
-            }
+        try (var upstream =
+                running == null
+                        ? RealCluster.upstream(directory)
+                        : new RealCluster(Path.of(running), () -> {})) {
+            compare(upstream.kubeconfig(), directory);
         }
     }
 

@@ -2,8 +2,6 @@ package dev.kaptan.differential.node;
 
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
-import dev.kaptan.testing.ExternalCommand;
-import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -13,10 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Compares the node of {@code kaptan up}, on each engine, with what the kubelet did in each
@@ -27,13 +22,6 @@ class LiveNodeTest {
     /** On a busy host, a delay may fall into another class. */
     private static final int ATTEMPTS = Integer.getInteger("kaptan.node.attempts", 3);
 
-    private static final Duration COMMAND = Duration.ofMinutes(10);
-
-    /** The containerd on which the kubelet was recorded. */
-    private static final String ENGINES =
-            System.getenv()
-                    .getOrDefault("KAPTAN_TEST_ENGINES", "/usr/local/lib/kaptan-test/engines");
-
     private final KubeletRecordings kubelet = new KubeletRecordings();
 
     @ParameterizedTest
@@ -43,23 +31,8 @@ class LiveNodeTest {
         Assumptions.assumeTrue(
                 System.getProperty("kaptan.node.engine", engine).equals(engine),
                 "another engine is selected");
-        var data = directory.resolve("cluster");
-        try {
-            kaptan(
-                            data,
-                            "up",
-                            "--engine=" + engine,
-                            "--port=" + FreePort.any(),
-                            "--state-port=" + FreePort.any())
-                    .orThrow();
-            if (engine.equals("embedded")) {
-                var image = directory.resolve("busybox.tar").toString();
-                ExternalCommand.of("docker", "save", "-o", image, "busybox:1.36")
-                        .run(COMMAND)
-                        .orThrow();
-                kaptan(data, "load", image).orThrow();
-            }
-            try (var node = new LiveNode(data.resolve("kubeconfig"), directory, false)) {
+        try (var cluster = RealCluster.kaptan(directory, engine)) {
+            try (var node = new LiveNode(cluster.kubeconfig(), directory, false)) {
                 var scenarios = NodeScenario.selected();
                 var differences =
                         LiveNode.concurrently(
@@ -71,8 +44,6 @@ class LiveNodeTest {
                 AcceptedDifferences.requireExplained(
                         differences.stream().flatMap(List::stream).toList());
             }
-        } finally {
-            kaptan(data, "reset");
         }
     }
 
@@ -99,27 +70,5 @@ class LiveNodeTest {
                 return differences;
             }
         }
-    }
-
-    private static ExternalCommand.Result kaptan(Path data, String... command) {
-        var root = Path.of("../..").toAbsolutePath().normalize();
-        var distribution =
-                root.resolve(System.getenv().getOrDefault("KAPTAN_DIST", "cli/target/kaptan"));
-        var arguments =
-                Stream.of(List.of("./kaptan"), List.of(command), List.of("--data-dir=" + data))
-                        .flatMap(List::stream);
-        return ExternalCommand.of(arguments.toArray(String[]::new))
-                .in(root)
-                .with(
-                        Map.of(
-                                "PATH",
-                                String.join(":", ENGINES, System.getenv("PATH"), ENGINES + "/cni"),
-                                "KAPTAN_DIST",
-                                distribution.toString(),
-                                "KAPTAN_AGENT_SYNCFREQUENCY",
-                                "0",
-                                "KAPTAN_NO_AOT",
-                                "1"))
-                .run(COMMAND);
     }
 }

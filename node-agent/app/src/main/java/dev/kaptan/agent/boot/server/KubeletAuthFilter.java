@@ -4,6 +4,9 @@ import dev.kaptan.client.boot.DelegatedAuthorizer;
 import dev.kaptan.service.certificate.CertificateSubject;
 import dev.kaptan.service.http.ConnectionLimits;
 
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewSpec;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewSpecBuilder;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -16,10 +19,12 @@ import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * Accepts clients whose verified certificate has an allowed common name. Accepts a bearer token if
- * the API server grants its user the {@link KubeletPermission} of the request.
+ * Accepts clients whose verified certificate has an allowed common name. Accepts another
+ * certificate or a bearer token if the API server grants its user the {@link KubeletPermission} of
+ * the request.
  */
 final class KubeletAuthFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -28,44 +33,51 @@ final class KubeletAuthFilter extends HttpFilter {
 
     private final String node;
     private final transient Set<String> allowed;
-    private final transient DelegatedAuthorizer tokens;
+    private final transient DelegatedAuthorizer reviews;
 
-    KubeletAuthFilter(String node, Collection<String> allowed, DelegatedAuthorizer tokens) {
+    KubeletAuthFilter(String node, Collection<String> allowed, DelegatedAuthorizer reviews) {
         this.node = node;
         this.allowed = Set.copyOf(allowed);
-        this.tokens = tokens;
+        this.reviews = reviews;
     }
 
     @Override
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        var client = commonName(request);
-        var permission = KubeletPermission.of(request.getMethod(), request.getRequestURI());
-        if (isAllowed(client)) {
+        var client = subject(request);
+        var user = client == null ? null : client.user();
+        if (user != null && allowed.contains(user)) {
             ConnectionLimits.markAuthenticated(request::getAttribute);
             chain.doFilter(request, response);
-        } else if (client == null) {
-            int verdict = authorizeToken(request, permission);
-            switch (verdict) {
-                case HttpServletResponse.SC_OK -> chain.doFilter(request, response);
-                case HttpServletResponse.SC_FORBIDDEN ->
-                        respond(response, verdict, "Forbidden (" + permission + ")");
-                case HttpServletResponse.SC_UNAUTHORIZED ->
-                        respond(response, verdict, "Unauthorized");
-                default -> respond(response, verdict, "the API server is not responding");
-            }
-        } else {
-            respond(
-                    response,
-                    HttpServletResponse.SC_FORBIDDEN,
-                    "Forbidden (user=%s, %s)".formatted(client, permission));
+            return;
+        }
+        var permission = KubeletPermission.of(request.getMethod(), request.getRequestURI());
+        int verdict = authorize(request, client, permission);
+        switch (verdict) {
+            case HttpServletResponse.SC_OK -> chain.doFilter(request, response);
+            case HttpServletResponse.SC_FORBIDDEN ->
+                    respond(
+                            response,
+                            verdict,
+                            "Forbidden (%s%s)"
+                                    .formatted(
+                                            user == null ? "" : "user=" + user + ", ", permission));
+            case HttpServletResponse.SC_UNAUTHORIZED -> respond(response, verdict, "Unauthorized");
+            default -> respond(response, verdict, "the API server is not responding");
         }
     }
 
-    private int authorizeToken(HttpServletRequest request, KubeletPermission permission) {
+    private int authorize(
+            HttpServletRequest request,
+            @Nullable CertificateSubject client,
+            KubeletPermission permission) {
         for (var subresource : permission.subresources()) {
-            int verdict = authorizeToken(request, permission.verb(), subresource);
+            var attributes = attributes(permission.verb(), subresource);
+            int verdict =
+                    client == null
+                            ? reviews.authorize(request, attributes)
+                            : reviews.authorize(request, client, attributes);
             if (verdict != HttpServletResponse.SC_FORBIDDEN) {
                 return verdict;
             }
@@ -73,22 +85,17 @@ final class KubeletAuthFilter extends HttpFilter {
         return HttpServletResponse.SC_FORBIDDEN;
     }
 
-    private int authorizeToken(HttpServletRequest request, String verb, String subresource) {
-        return tokens.authorize(
-                request,
-                user ->
-                        user.withNewResourceAttributes()
-                                .withVerb(verb)
-                                .withVersion("v1")
-                                .withResource("nodes")
-                                .withSubresource(subresource)
-                                .withName(node)
-                                .endResourceAttributes()
-                                .build());
-    }
-
-    private boolean isAllowed(@Nullable String client) {
-        return client != null && allowed.contains(client);
+    private Function<SubjectAccessReviewSpecBuilder, SubjectAccessReviewSpec> attributes(
+            String verb, String subresource) {
+        return user ->
+                user.withNewResourceAttributes()
+                        .withVerb(verb)
+                        .withVersion("v1")
+                        .withResource("nodes")
+                        .withSubresource(subresource)
+                        .withName(node)
+                        .endResourceAttributes()
+                        .build();
     }
 
     private static void respond(HttpServletResponse response, int code, String text)
@@ -98,10 +105,10 @@ final class KubeletAuthFilter extends HttpFilter {
         response.getWriter().println(text);
     }
 
-    private static @Nullable String commonName(HttpServletRequest request) {
+    private static @Nullable CertificateSubject subject(HttpServletRequest request) {
         return request.getAttribute(CERTIFICATES) instanceof X509Certificate[] chain
                         && chain.length > 0
-                ? CertificateSubject.of(chain[0].getSubjectX500Principal()).user()
+                ? CertificateSubject.of(chain[0].getSubjectX500Principal())
                 : null;
     }
 }

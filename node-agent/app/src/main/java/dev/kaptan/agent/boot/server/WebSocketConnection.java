@@ -1,7 +1,9 @@
 package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.lookup.PodOrContainerLookupException;
+import dev.kaptan.agent.portforward.SpdyPortForwarder;
 import dev.kaptan.agent.remotecommand.ChannelProtocol;
+import dev.kaptan.agent.remotecommand.MessageSplitter;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -38,10 +40,9 @@ import java.util.function.Consumer;
  */
 public final class WebSocketConnection implements Session.Listener.AutoDemanding {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketConnection.class);
-    private static final int MAX_MESSAGE_BYTES = 1 << 20;
     private static final int SECONDS_BETWEEN_PINGS = 30;
 
-    /** Receives the client's messages; text is already decoded to a binary frame. */
+    /** Receives the client's messages as the frames of a {@link MessageSplitter}. */
     interface Receiver {
         void received(ByteBuffer frame) throws IOException;
     }
@@ -59,6 +60,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     private final ExecutorService threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final MessageSplitter splitter = new MessageSplitter(this::receive);
     private volatile @Nullable Session socket;
     private @Nullable Streams streams;
     private boolean disconnected;
@@ -69,7 +71,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     }
 
     /**
-     * Responds to the handshake, with the first of the client's subprotocols that is served.
+     * Responds to the handshake, with one of the client's subprotocols.
      *
      * @throws PodOrContainerLookupException if the request is not a WebSocket handshake
      */
@@ -80,9 +82,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
             boolean accepted =
                     container.upgrade(
                             (offer, reply, done) -> {
-                                offer.getSubProtocols().stream()
-                                        .filter(protocols::contains)
-                                        .findFirst()
+                                ChannelProtocol.choose(offer.getSubProtocols(), protocols)
                                         .ifPresent(reply::setAcceptedSubProtocol);
                                 reply.setExtensions(List.of());
                                 return this;
@@ -104,8 +104,6 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
         if (container == null) {
             container = ServerWebSocketContainer.ensure(server);
             container.setIdleTimeout(Duration.ZERO);
-            container.setMaxBinaryMessageSize(MAX_MESSAGE_BYTES);
-            container.setMaxTextMessageSize(MAX_MESSAGE_BYTES);
         }
         return container;
     }
@@ -144,15 +142,18 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     }
 
     @Override
-    public void onWebSocketBinary(ByteBuffer message, Callback consumed) {
-        var frame = ByteBuffer.wrap(BufferUtil.toArray(message)); // Jetty reuses its buffer
-        receive(frame);
+    public void onWebSocketPartialBinary(ByteBuffer part, boolean last, Callback consumed) {
+        if (SpdyPortForwarder.TUNNELLED.equals(protocol())) {
+            receive(ByteBuffer.wrap(BufferUtil.toArray(part))); // Jetty reuses its buffer
+        } else {
+            splitter.addBinary(part, last);
+        }
         consumed.succeed();
     }
 
     @Override
-    public void onWebSocketText(String message) {
-        receive(ChannelProtocol.parse(message));
+    public void onWebSocketPartialText(String part, boolean last) {
+        splitter.addText(part, last);
     }
 
     private void receive(ByteBuffer frame) {

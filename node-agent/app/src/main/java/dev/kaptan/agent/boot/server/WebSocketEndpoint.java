@@ -49,6 +49,7 @@ final class WebSocketEndpoint {
             throws IOException {
         var protocol = ChannelProtocol.of(client.protocol());
         var channels = new ExecChannels(protocol, frame -> client.send(protocol, frame));
+        channels.sendReady(request.stdout(), request.options().stderr());
         var session = new StreamSessionOpener(targets, runtime).open(request, channels);
         if (session == null) {
             return null;

@@ -28,7 +28,7 @@ public record RemoteExitStatus(@Nullable Integer exitCode, String message) {
                 return new RemoteExitStatus(Integer.valueOf(cause.path("message").asText()), "");
             }
         }
-        String message = status.path("message").asText("the engine did not report an exit status");
-        return new RemoteExitStatus(ExecStartErrors.exitCode(message), message);
+        return new RemoteExitStatus(
+                null, status.path("message").asText("the engine did not report an exit status"));
     }
 }

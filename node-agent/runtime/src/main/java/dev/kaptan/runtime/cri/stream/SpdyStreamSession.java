@@ -72,9 +72,7 @@ final class SpdyStreamSession implements StreamSession {
     private void demultiplex() {
         try {
             connection.receive(this::receive);
-            RemoteExitStatus status = RemoteExitStatus.parse(error.toByteArray());
-            (options.tty() ? stdout : stderr).write(status.message().getBytes(UTF_8));
-            end.complete(status);
+            end.complete(RemoteExitStatus.parse(error.toByteArray()));
         } catch (IOException | RuntimeException e) {
             LOG.debug("The streams of a command ended early", e);
             end.completeExceptionally(e);

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 
@@ -34,19 +32,5 @@ class RemoteExitStatusTest {
 
     private static RemoteExitStatus parse(String json) throws IOException {
         return RemoteExitStatus.parse(json.getBytes(UTF_8));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "exec: \"/none\": stat /none: no such file or directory: unknown | 127",
-                "exec: \"none\": executable file not found in $PATH: unknown | 127",
-                "executable file `none` not found in $PATH: No such file or directory | 127",
-                "exec: \"/etc/passwd\": permission denied: unknown | 126",
-                "container is in CONTAINER_EXITED state |"
-            })
-    void classifiesCommandStartErrors(String words, Integer exitCode) {
-        assertThat(ExecStartErrors.exitCode(words)).isEqualTo(exitCode);
     }
 }
