@@ -33,6 +33,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-exploration</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
     <!-- Starts the programs of kaptan envtest. -->
     <dependency>
       <groupId>io.fabric8</groupId>

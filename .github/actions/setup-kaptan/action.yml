@@ -2,12 +2,15 @@ name: Set up Kaptan
 description: Builds the kaptan command of this revision, puts it on the PATH and starts a cluster
 
 inputs:
+  config:
+    description: A cluster file of Kaptan, kind or k3d. The other inputs override it
+    default: ""
   engine:
     description: docker, container or simulated. By default, Kaptan chooses, and it simulates nodes on a runner without Docker
     default: ""
   nodes:
-    description: The number of nodes
-    default: "1"
+    description: The number of nodes. The default is one
+    default: ""
   kubernetes-version:
     description: The Kubernetes release whose API is served. The default is the latest
     default: ""
@@ -38,6 +41,7 @@ runs:
       run: '"$GITHUB_ACTION_PATH/up"'
       env:
         JOB_JAVA_HOME: ${{ steps.job.outputs.java-home }}
+        INPUT_CONFIG: ${{ inputs.config }}
         INPUT_ENGINE: ${{ inputs.engine }}
         INPUT_NODES: ${{ inputs.nodes }}
         INPUT_KUBERNETES_VERSION: ${{ inputs.kubernetes-version }}

@@ -21,8 +21,7 @@ public final class Main {
         }
         JvmDnsCacheSettings.shortenTtl();
         CarrierStarvationGuard.start();
-        var command = KaptanCommand.withoutAlias(arguments);
-        System.exit(KaptanCommand.parserFor(command).execute(command.toArray(String[]::new)));
+        System.exit(KaptanCommand.run(KaptanCommand.withoutAlias(arguments)));
     }
 
     /**

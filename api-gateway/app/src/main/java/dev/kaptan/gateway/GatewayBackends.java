@@ -49,7 +49,14 @@ final class GatewayBackends {
             var simulator = local.simulatorOf(nodeOf(target));
             switch (target) {
                 case ApiResponse _ when simulator != null -> simulator.forward(target, exchange);
-                case ApiResponse.NodeStream stream -> nodes.connect(stream, exchange);
+                case ApiResponse.NodeStream stream -> {
+                    var own = local.forwarderOf(stream);
+                    if (own == null) {
+                        nodes.connect(stream, exchange);
+                    } else {
+                        own.forward(stream, exchange);
+                    }
+                }
                 case ApiResponse.Proxy proxy -> proxies.forward(proxy, exchange);
                 case ApiResponse.ExtensionServer server -> extensions.forward(server, exchange);
                 default -> throw new IllegalArgumentException("cannot forward " + target);

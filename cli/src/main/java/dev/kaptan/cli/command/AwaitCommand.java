@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.api.UiLoginLinkFactory;
@@ -69,7 +70,8 @@ public final class AwaitCommand implements Callable<Integer> {
                 Thread.sleep(POLL_INTERVAL);
             }
             if (manifest != null) {
-                client.resourceList(Files.readString(manifest)).forceConflicts().serverSideApply();
+                ManifestParser.parse(manifest.toString(), Files.readString(manifest))
+                        .forEach(each -> each.apply(client, "default", "kaptan"));
             }
             if (login) {
                 printLogin(

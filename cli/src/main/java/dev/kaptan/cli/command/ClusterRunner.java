@@ -8,14 +8,15 @@ import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.join.NodeRoles;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.process.ClusterProcess;
 import dev.kaptan.standalone.process.ClusterReadiness;
+import dev.kaptan.standalone.process.LocalRegistry;
 import dev.kaptan.standalone.process.ManifestsOptionHandler;
+import dev.kaptan.standalone.process.NodeMetadataApplier;
 import dev.kaptan.standalone.process.PodNetworkModePublisher;
 import dev.kaptan.standalone.process.SurplusNodeRemover;
 import dev.kaptan.standalone.publish.PortPublisher;
@@ -114,6 +115,9 @@ final class ClusterRunner implements AutoCloseable {
             ClusterReadiness readiness,
             String note)
             throws IOException, InterruptedException {
+        var configured =
+                new NodeMetadataApplier(options).apply(admin)
+                        + new LocalRegistry(options).sync(admin);
         if (reconciler != null) {
             reconciler.start();
         }
@@ -124,9 +128,7 @@ final class ClusterRunner implements AutoCloseable {
             var summary =
                     options.advertiseAddress() == null
                             ? readiness.describe(options)
-                            : readiness.withOtherHosts(admin).describe(options)
-                                    + NodeRoles.markControlPlane(
-                                            admin, options.nodeNames().getFirst());
+                            : readiness.withOtherHosts(admin).describe(options);
             RunClusterCommand.announce(
                     options,
                     options.store(pki),
@@ -138,6 +140,7 @@ final class ClusterRunner implements AutoCloseable {
                                     + manifests.describe()
                                     + UiLoginLinkFactory.describe(admin)
                                     + note
+                                    + configured
                                     + ClusterReadiness.keyFailure(admin)
                                             .map("kaptan: %s%n"::formatted)
                                             .orElse(""),
@@ -146,12 +149,11 @@ final class ClusterRunner implements AutoCloseable {
     }
 
     /** Replaces the publisher, whose client does not outlive a restart of the services. */
-    private void publishPorts(ClusterOptions options) {
-
+    private void publishPorts(ClusterOptions options) throws IOException {
         if (publisher != null) {
             publisher.close();
         }
-        if (PortPublisher.isNeeded()) {
+        if (PortPublisher.isNeeded() || !options.features().config().portMappings().isEmpty()) {
             publisher = PortPublisher.start(openAdminClient(), options);
         }
     }

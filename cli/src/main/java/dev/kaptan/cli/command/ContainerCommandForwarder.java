@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 
 import picocli.CommandLine.Model.ArgSpec;
@@ -88,13 +89,6 @@ record ContainerCommandForwarder(Invocation invocation) {
         container.requireContainer();
         var parsed = invocation.parsed();
         var arguments = withoutSelectors(invocation.arguments());
-        var files =
-                invocation
-                        .levels()
-                        .flatMap(level -> level.matchedArgs().stream())
-                        .filter(ContainerCommandForwarder::isFile)
-                        .toList();
-
         var export =
                 invocation.instance() instanceof SnapshotCommand snapshot && snapshot.isExport()
                         ? snapshot
@@ -104,9 +98,9 @@ record ContainerCommandForwarder(Invocation invocation) {
                         ? parsed.subcommand().matchedPositional(0)
                         : export == null ? null : parsed.subcommand().matchedPositional(1);
         if (output != null) {
-            var file = Path.of(output.originalStringValues().getLast());
+            var file = Path.of(lastValue(output));
             BackupArchive.requireReplaceable(file);
-            var staged = stage(container, output, arguments);
+            var staged = stage(container, output, lastValue(output), arguments);
             var passphrase = export == null ? null : export.readPassphrase();
             if (passphrase != null) {
                 replacePassphraseFile(arguments, PassphraseOptions.forward(passphrase, container));
@@ -117,11 +111,26 @@ record ContainerCommandForwarder(Invocation invocation) {
             }
             return code;
         }
-        for (var file : files) {
-            var path = file.<Path>getValue();
-            try (var content =
-                    path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
-                container.upload(content, stage(container, file, arguments));
+        var directory = parsed.subcommand().matchedOption(LogsCommand.EXPORT);
+        if (directory != null) {
+            var staged = stage(container, directory, lastValue(directory), arguments);
+            int code = container.run(arguments);
+            if (code == 0) {
+                container.downloadDirectory(staged, directory.<Path>getValue());
+            }
+            return code;
+        }
+        for (var argument :
+                invocation
+                        .levels()
+                        .flatMap(level -> level.matchedArgs().stream())
+                        .distinct()
+                        .toList()) {
+            for (var file : filesOf(argument)) {
+                try (var content =
+                        file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+                    container.upload(content, stage(container, argument, file, arguments));
+                }
             }
         }
         return container.run(arguments);
@@ -136,16 +145,23 @@ record ContainerCommandForwarder(Invocation invocation) {
         arguments.add(replacement);
     }
 
-    private static boolean isFile(ArgSpec argument) {
-        return argument.type() == Path.class
-                && !(argument instanceof OptionSpec option
-                        && SELECTORS.contains(option.longestName()));
+    private static List<String> filesOf(ArgSpec argument) {
+        if (argument.paramLabel().equals(ImageCommand.NAME_OR_FILE)) {
+            return argument.originalStringValues().stream().filter(ImageLoader::isFile).toList();
+        }
+        boolean selects =
+                argument instanceof OptionSpec option && SELECTORS.contains(option.longestName());
+        return argument.type() == Path.class && !selects ? List.of(lastValue(argument)) : List.of();
+    }
+
+    private static String lastValue(ArgSpec argument) {
+        return argument.originalStringValues().getLast();
     }
 
     /** Replaces a file's name in the arguments with a path in the container, and returns that. */
-    private static String stage(ContainerCluster container, ArgSpec file, List<String> arguments)
+    private static String stage(
+            ContainerCluster container, ArgSpec file, String name, List<String> arguments)
             throws IOException, InterruptedException {
-        var name = file.originalStringValues().getLast();
         var staged = container.stage(Path.of(name));
         var prefixes = new ArrayList<>(List.of(""));
         if (file instanceof OptionSpec option) {
@@ -163,15 +179,6 @@ record ContainerCommandForwarder(Invocation invocation) {
     }
 
     static List<String> withoutSelectors(List<String> arguments) {
-        var kept = new ArrayList<String>();
-        for (var each = arguments.iterator(); each.hasNext(); ) {
-            var argument = each.next();
-            if (SELECTORS.contains(argument)) {
-                each.next();
-            } else if (!SELECTORS.contains(argument.split("=", 2)[0])) {
-                kept.add(argument);
-            }
-        }
-        return kept;
+        return Invocation.without(SELECTORS, arguments);
     }
 }

@@ -5,11 +5,11 @@ import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
-import dev.kaptan.runtime.embedded.ImageArchiveImporter;
 import dev.kaptan.standalone.container.NodeImageBuilder;
 import dev.kaptan.standalone.engine.ClusterImages;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.lifecycle.ClusterHandle;
@@ -18,10 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,40 +35,43 @@ final class ImageCommand {
     /** The subcommand that works on this host, even if the cluster has a container. */
     static final String BUILD = "build";
 
+    /** The label of a parameter that is a file if one has that path. */
+    static final String NAME_OR_FILE = "IMAGE|FILE";
+
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Command(
             name = "load",
             description = {
-                "Import an image archive into the embedded engine.",
-                "A cluster on Docker uses the images of that engine directly."
+                "Make images available to the Pods of all nodes.",
+                "A name refers to an image of your Docker engine."
             },
-            footer = "  docker save -o app.tar app:1 && kaptan image load app.tar")
-    void load(
+            footer = {"  kaptan image load app:1 worker:1", "  kaptan image load app.tar"})
+    int load(
             @Parameters(
-                            paramLabel = "FILE",
+                            arity = "1..*",
+                            paramLabel = NAME_OR_FILE,
                             description =
-                                    "Docker or OCI archive, plain or compressed with gzip, zstd, xz"
-                                            + " or bzip2")
-                    Path archive)
+                                    "Name of an image, or a Docker or OCI archive, plain or"
+                                            + " compressed with gzip, zstd, xz or bzip2")
+                    List<String> sources)
             throws IOException, InterruptedException {
         var cluster = selector.cluster();
-        if (runningEngine(cluster) instanceof NodeEngine.Docker) {
-            throw new IllegalArgumentException(
-                    "the Pods of this cluster use the images of your Docker engine: add images with"
-                            + " docker load");
+        if (cluster.exists() && cluster.isSimulated()) {
+            System.out.println("Nothing to load: simulated containers need no images.");
+            return 0;
         }
-        if (!Files.isReadable(archive)) {
-            throw new IllegalArgumentException(
-                    "cannot read " + archive + ": create an archive with docker save");
+        var loader = new ImageLoader(cluster.directory(), runningEngine(cluster));
+        int code = 0;
+        for (var source : sources) {
+            try {
+                loader.load(source).forEach(name -> System.out.println("Loaded " + name));
+            } catch (IOException | ContainerRuntimeException e) {
+                System.err.println("kaptan: cannot load " + source + ": " + e.getMessage());
+                code = 1;
+            }
         }
-        try (var content = new FileInputStream(archive.toFile())) {
-            new ImageArchiveImporter(cluster.layout().engine())
-                    .load(content)
-                    .forEach(name -> System.out.println("Loaded " + name));
-        } catch (IOException e) {
-            throw new IOException("cannot load " + archive + ": " + e.getMessage(), e);
-        }
+        return code;
     }
 
     @Command(

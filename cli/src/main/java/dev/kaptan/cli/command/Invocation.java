@@ -9,6 +9,7 @@ import picocli.CommandLine.ParseResult;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -32,6 +33,20 @@ record Invocation(ParseResult parsed) {
 
     List<String> arguments() {
         return parsed.originalArgs();
+    }
+
+    /** Returns arguments without some options, each of which has a value. */
+    static List<String> without(List<String> options, List<String> arguments) {
+        var kept = new ArrayList<String>();
+        for (var each = arguments.iterator(); each.hasNext(); ) {
+            var argument = each.next();
+            if (options.contains(argument)) {
+                each.next();
+            } else if (!options.contains(argument.split("=", 2)[0])) {
+                kept.add(argument);
+            }
+        }
+        return kept;
     }
 
     /** Returns false if the options turn a command away from its cluster. */

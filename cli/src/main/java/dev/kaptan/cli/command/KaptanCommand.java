@@ -159,6 +159,11 @@ public final class KaptanCommand implements Runnable {
                 invoked.isEmpty() || NEED_ALL_COMMANDS.contains(name) ? commands() : invoked);
     }
 
+    /** Runs a command in this process, and returns its exit code. */
+    public static int run(List<String> arguments) {
+        return parserFor(arguments).execute(arguments.toArray(String[]::new));
+    }
+
     private static String nameOf(Class<?> command) {
         return command.getAnnotation(Command.class).name();
     }
@@ -241,6 +246,10 @@ public final class KaptanCommand implements Runnable {
         try {
             if (parsed.hasSubcommand()) {
                 var invocation = new Invocation(parsed);
+                var expanded = ClusterFileOption.expand(invocation);
+                if (expanded != null) {
+                    return run(expanded);
+                }
                 new RootlessCommandForwarder(invocation).forward();
                 forwarded = new ContainerCommandForwarder(invocation).forward();
             }

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.kubeconfig.UserKubeconfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.UserDirectories;
 
 import picocli.CommandLine.Command;
@@ -36,10 +37,7 @@ final class KubeconfigCommand implements Callable<Integer> {
         var cluster = selector.cluster();
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (merge) {
-            var target = userKubeconfig();
-            System.out.printf(
-                    "Added the context %s to %s and selected it.%n",
-                    target.merge(cluster.layout()), target.file());
+            merge(cluster);
         } else {
             System.out.print(Files.readString(kubeconfig));
         }
@@ -48,5 +46,12 @@ final class KubeconfigCommand implements Callable<Integer> {
 
     static UserKubeconfig userKubeconfig() {
         return UserKubeconfig.find(System.getenv("KUBECONFIG"), UserDirectories.home());
+    }
+
+    static void merge(ClusterHandle cluster) throws IOException {
+        var target = userKubeconfig();
+        System.out.printf(
+                "Added the context %s to %s and selected it.%n",
+                target.merge(cluster.layout()), target.file());
     }
 }

@@ -1,10 +1,12 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cli.status.ClusterDump;
 
 import org.apache.commons.io.input.ReversedLinesFileReader;
 import org.apache.commons.io.input.Tailer;
 import org.apache.commons.io.input.TailerListenerAdapter;
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,9 +22,11 @@ import java.util.concurrent.Callable;
 /** Prints a cluster's log. */
 @Command(
         name = "logs",
-        description = "Print the log of the cluster's services.",
-        footer = {"  kaptan logs", "  kaptan logs -f"})
+        description = "Print the log of the cluster's services, or export all logs.",
+        footer = {"  kaptan logs", "  kaptan logs -f", "  kaptan logs --export build/cluster"})
 final class LogsCommand implements Callable<Integer> {
+
+    static final String EXPORT = "--export";
 
     private static final int FOLLOW_FROM_LINES = 100;
 
@@ -31,11 +35,26 @@ final class LogsCommand implements Callable<Integer> {
             description = "Print the last 100 lines, then follow the log")
     private boolean follow;
 
+    @Option(
+            names = EXPORT,
+            paramLabel = "DIR",
+            description =
+                    "Write the logs of Kaptan and of all Pods, the Events and all objects except"
+                            + " Secrets into a directory. It also works for a cluster that is down")
+    private @Nullable Path export;
+
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException {
-        var log = selector.cluster().layout().log();
+        var layout = selector.cluster().layout();
+        if (export != null && Files.exists(layout.marker())) {
+            ClusterDump.write(layout, export)
+                    .forEach(each -> System.out.println("  Left out " + each));
+            System.out.println("Exported to " + export);
+            return 0;
+        }
+        var log = layout.log();
         if (!Files.exists(log)) {
             throw new IllegalArgumentException("there is no log in " + log.getParent() + " yet");
         }

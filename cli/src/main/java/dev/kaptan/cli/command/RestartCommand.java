@@ -35,7 +35,11 @@ import java.util.concurrent.Callable;
         modelTransformer = ConfigFlags.class)
 final class RestartCommand implements Callable<Integer> {
 
-    @Mixin private StartOptions options = new StartOptions();
+    @Mixin private StartOptions options;
+
+    @SuppressWarnings("UnusedVariable")
+    @Mixin
+    private ClusterFileOption file = new ClusterFileOption();
 
     @Option(
             names = "--force",
@@ -44,14 +48,25 @@ final class RestartCommand implements Callable<Integer> {
                             + " fit")
     private boolean force;
 
+    RestartCommand() {
+        this(new StartOptions());
+    }
+
+    RestartCommand(StartOptions options) {
+        this.options = options;
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+        return options.withSteps(this::restart);
+    }
+
+    int restart() throws IOException, InterruptedException {
         var cluster = options.cluster();
         cluster.require(
                 cluster.isJoinedNode() ? cluster.layout().membership() : cluster.layout().pki());
         requireApplicableOptions(cluster);
-        var file = new ConfigFile(cluster.directory());
-        var previous = file.read();
+        var previous = new ConfigFile(cluster.directory()).read();
         var config = options.config();
         var outerEngine = cluster.outerEngine();
         if (outerEngine != null) {
@@ -60,7 +75,7 @@ final class RestartCommand implements Callable<Integer> {
                 return code != 0
                         ? code
                         : start(
-                                new UpCommand(options)::call,
+                                new UpCommand(options)::up,
                                 () -> container.up(previous, Set.of(), List::of));
             }
         }
@@ -107,13 +122,8 @@ final class RestartCommand implements Callable<Integer> {
                 });
     }
 
-    /** Starts the cluster, and returns the exit code of the command. */
-    private interface Start {
-        int run() throws IOException, InterruptedException;
-    }
-
     /** Most options are checked only by the start, so a mistake must not leave the cluster down. */
-    private int start(Start withNewOptions, Start withPreviousOptions)
+    private int start(StartOptions.Start withNewOptions, StartOptions.Start withPreviousOptions)
             throws IOException, InterruptedException {
         if (options.settings().isEmpty() || options.isForeground()) {
             return withNewOptions.run();

@@ -7,6 +7,7 @@ import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.process.ContainerEngineStarter;
@@ -68,7 +69,10 @@ final class RunAgentServiceCommand implements Callable<Integer> {
                 new NodeEngine.Embedded(
                         directory, PodCidrs.parse(agent.clusterCidr()).requireIpv4());
         return ContainerEngineStarter.of(
-                directory.resolveSibling(""), engine, List.of(agent.nodeName()));
+                directory.resolveSibling(""),
+                engine,
+                List.of(agent.nodeName()),
+                ClusterConfig.DEFAULTS);
     }
 
     /** The administrator's kubeconfig has the host's address of the server, not the agent's. */

@@ -64,6 +64,8 @@ public final class RunClusterCommand implements Callable<Integer> {
         if (EtcdOptions.endpoints(config) == null) {
             existing.requireStore();
         }
+        var layout = new DataDirectoryLayout(dataDirectory);
+        layout.recordNodeNames(layout.nodeNamesAtStart(config.nodeNames()));
         var mode = podNetwork(config);
         var removal = SurplusNodeRemover.of(options(config));
         try (var start = new ClusterRunner(dataDirectory, config, mode)) {

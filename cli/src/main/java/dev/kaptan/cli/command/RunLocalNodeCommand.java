@@ -4,10 +4,13 @@ import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.component.JoinedNodeAgent;
+import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.JoinedNodeSettings;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.config.ServiceSettings;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -20,6 +23,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Runs the agent of a node in its network namespace, as a child of the cluster's process. */
@@ -46,6 +50,12 @@ public final class RunLocalNodeCommand implements Callable<Integer> {
     @Option(names = "--ip-family", required = true)
     private String family = "";
 
+    @Option(names = "--node-mount")
+    private List<String> mounts = List.of();
+
+    @Option(names = "--set")
+    private List<String> properties = List.of();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Thread.ofPlatform()
@@ -66,7 +76,14 @@ public final class RunLocalNodeCommand implements Callable<Integer> {
                         nodes,
                         engine,
                         services,
-                        null);
+                        null,
+                        null,
+                        null,
+                        false,
+                        ClusterFeatures.of(
+                                ClusterConfig.DEFAULTS
+                                        .withList(ClusterSetting.NODE_MOUNT, mounts)
+                                        .withList(ClusterSetting.SET, properties)));
         var pki = new ClusterPki(dataDirectory, Clock.systemUTC());
         var settings = ServiceSettings.of(options, pki);
         var stop = new StopSignal();

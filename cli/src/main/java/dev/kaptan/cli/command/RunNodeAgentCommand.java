@@ -105,7 +105,11 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                 JoinedNodeSettings.of(directory, member, config.get(ClusterSetting.ENGINE), files);
         new ConfigFile(directory).write(config);
         try (var started =
-                ContainerEngineStarter.of(directory, settings.engine(), List.of(member.node()))) {
+                ContainerEngineStarter.of(
+                        directory,
+                        settings.engine(),
+                        List.of(member.node()),
+                        ClusterConfig.DEFAULTS)) {
             boolean again = true;
             while (again) {
                 again = serve(directory, member, files, relay, settings, started);

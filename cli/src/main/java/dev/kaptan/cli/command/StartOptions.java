@@ -48,6 +48,29 @@ final class StartOptions {
         return ConfigFlags.specifiedFlags(spec);
     }
 
+    StartSteps steps() throws IOException {
+        return new StartSteps(cluster(), settings());
+    }
+
+    /**
+     * Runs a start between its {@link StartSteps}. One in the foreground ends only with the
+     * cluster.
+     */
+    int withSteps(Start start) throws IOException, InterruptedException {
+        var steps = steps();
+        steps.check();
+        if (foreground && ClusterConfig.DEFAULTS.with(settings()).isSet(ClusterSetting.IMAGE)) {
+            throw new IllegalArgumentException("--image cannot be combined with --foreground");
+        }
+        int code = start.run();
+        return code == 0 && !foreground ? steps.complete() : code;
+    }
+
+    /** Starts the cluster, and returns the exit code of the command. */
+    interface Start {
+        int run() throws IOException, InterruptedException;
+    }
+
     /** Initializes the data directory, and returns its saved options with the flags applied. */
     ClusterConfig config() throws IOException {
         return ConfigFlags.resolve(

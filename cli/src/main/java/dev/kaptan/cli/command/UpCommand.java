@@ -40,12 +40,14 @@ import java.util.concurrent.Callable;
         description = {
             "Create or start a cluster and wait until it is ready.",
             "The options are saved in config.yaml in the data directory, and later starts use them."
-                    + " The value none resets an option. A supervisor restarts the cluster if it"
-                    + " crashes or stops responding."
+                + " The value none resets an option. If the cluster runs with other options, it"
+                + " restarts while its Pods keep running. A supervisor restarts the cluster if it"
+                + " crashes or stops responding."
         },
         footer = {
             "  kaptan up",
             "  kaptan up --engine simulated --nodes 3",
+            "  kaptan up --config kind.yaml",
             "  kaptan up --name staging --manifests ./deploy",
             "  kaptan up --name test-1 --from prepared.kaptan"
         },
@@ -53,6 +55,10 @@ import java.util.concurrent.Callable;
 final class UpCommand implements Callable<Integer> {
 
     @Mixin private StartOptions options;
+
+    @SuppressWarnings("UnusedVariable")
+    @Mixin
+    private ClusterFileOption file = new ClusterFileOption();
 
     @Option(
             names = "--from",
@@ -88,7 +94,7 @@ final class UpCommand implements Callable<Integer> {
         if (!requirements.isEmpty() && options.isForeground()) {
             throw new IllegalArgumentException("--require cannot be combined with --foreground");
         }
-        int code = up();
+        int code = options.withSteps(this::up);
         if (code == 0 && !requirements.isEmpty()) {
             var saved = new ConfigFile(options.cluster().directory()).readIfMarked();
             try (var client = ApiClientFactory.client(options.cluster().layout().kubeconfig())) {
@@ -99,7 +105,7 @@ final class UpCommand implements Callable<Integer> {
         return code;
     }
 
-    private int up() throws IOException, InterruptedException {
+    int up() throws IOException, InterruptedException {
         var cluster = options.cluster();
         if (cluster.isJoinedNode()) {
             throw new IllegalArgumentException(
@@ -130,8 +136,7 @@ final class UpCommand implements Callable<Integer> {
         if (state.isStopped()) {
             return options.start(ClusterProcessRole.CLUSTER, ready -> nextSteps(cluster, ready));
         }
-        reportRunning(cluster, state);
-        return 0;
+        return join(cluster, state);
     }
 
     /** Reads only the manifest, so that it asks for no passphrase. */
@@ -158,6 +163,9 @@ final class UpCommand implements Callable<Integer> {
     private int upInContainer(ClusterHandle cluster, String engine, @Nullable CloneSource source)
             throws IOException, InterruptedException {
         try (var container = new ContainerCluster(cluster, engine)) {
+            if (source == null && container.isRunning() && options.steps().changeOptions()) {
+                return restart();
+            }
             int code =
                     container.up(
                             options.config(),
@@ -177,7 +185,12 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private void reportRunning(ClusterHandle cluster, ClusterState state)
+    private int restart() throws IOException, InterruptedException {
+        System.out.println("Restarting Kaptan with the changed options. Its Pods keep running.");
+        return new RestartCommand(options).restart();
+    }
+
+    private int join(ClusterHandle cluster, ClusterState state)
             throws IOException, InterruptedException {
         if (state.role() == ClusterProcessRole.STORE) {
             throw new IllegalArgumentException(
@@ -187,14 +200,6 @@ final class UpCommand implements Callable<Integer> {
                                     state.describeProcess(),
                                     cluster.command("down")));
         }
-        var settings = options.settings();
-        if (settings.containsKey(ClusterSetting.MANIFESTS)
-                || settings.containsKey(ClusterSetting.PLUGINS)
-                || settings.containsKey(ClusterSetting.POD_NETWORK)) {
-            throw new IllegalArgumentException(
-                    "Kaptan is already running, and reads --manifests, --plugins and --pod-network only when it starts: pass them to %s"
-                            .formatted(cluster.command("restart")));
-        }
         switch (state.phase()) {
             case PAUSED -> ResumeCommand.resume(cluster);
             case STOPPING ->
@@ -202,6 +207,9 @@ final class UpCommand implements Callable<Integer> {
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {
                 cluster.awaitRequests(System.out); // the API is down while a snapshot is loaded
+                if (options.steps().changeOptions()) {
+                    return restart();
+                }
                 requireWorking(cluster);
                 System.out.printf(
                         "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"
@@ -212,14 +220,7 @@ final class UpCommand implements Callable<Integer> {
                         cluster.command("down"));
             }
         }
-        if (!settings.isEmpty()) {
-            System.out.println(
-                    "It keeps the options in "
-                            + cluster.layout().config()
-                            + ": to change them, pass them to "
-                            + cluster.command("restart")
-                            + ".");
-        }
+        return options.steps().changeOptions() ? restart() : 0;
     }
 
     /** Repeating a start that has failed because of a node or a key must not make it succeed. */

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The flags of kube-apiserver that select its release, features and APIs. */
-final class ApiSelectionFlags {
+public final class ApiSelectionFlags {
 
     /** The gates of implemented API features that every supported release enables. */
     private static final Set<String> ALWAYS_ON =
@@ -102,6 +102,21 @@ final class ApiSelectionFlags {
         }
         switches.remove("");
         return switches;
+    }
+
+    /**
+     * Checks that a release has a feature gate at that value anyway.
+     *
+     * @throws IllegalArgumentException if it does not
+     */
+    public static void requireDefault(KubernetesRelease release, String name, boolean on) {
+        var changed = with(release, name, on);
+        if (Stream.of(FeatureGate.values())
+                .anyMatch(gate -> changed.enables(gate) != release.enables(gate))) {
+            throw new IllegalArgumentException(
+                    "%s is %s in Kubernetes %s, and kaptan up changes no gate"
+                            .formatted(name, on ? "off" : "on", release));
+        }
     }
 
     private static KubernetesRelease with(KubernetesRelease release, String name, boolean on) {

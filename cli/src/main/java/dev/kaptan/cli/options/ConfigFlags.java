@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -42,10 +43,12 @@ public final class ConfigFlags implements IModelTransformer {
     /**
      * Adds hidden, ignored flags for the settings that a command does not use, so that a script can
      * pass the same flags to every command. {@code --pod-network} is excluded, because it affects
-     * other hosts.
+     * other hosts, and so are the flags whose names other commands may mean differently.
      */
     public static void addIgnoredFlags(CommandSpec spec) {
-        for (var setting : EnumSet.complementOf(EnumSet.of(ClusterSetting.POD_NETWORK))) {
+        var excluded = EnumSet.range(ClusterSetting.NODE_NAMES, ClusterSetting.SET);
+        excluded.add(ClusterSetting.POD_NETWORK);
+        for (var setting : EnumSet.complementOf(excluded)) {
             if (spec.findOption(setting.flag()) == null) {
                 spec.addOption(option(setting).hidden(true).build());
             }
@@ -64,7 +67,7 @@ public final class ConfigFlags implements IModelTransformer {
         if (!setting.suggestions().isEmpty()) {
             option.completionCandidates(setting.suggestions());
         }
-        if (setting == ClusterSetting.DISABLE || setting == ClusterSetting.MOUNT) {
+        if (setting.separator() != null) {
             option.type(String[].class); // the flag can be repeated, as in k3s
         }
         return setting == ClusterSetting.ALLOW_EXTERNAL_TRAFFIC
@@ -81,7 +84,9 @@ public final class ConfigFlags implements IModelTransformer {
             if (value != null) {
                 flags.put(
                         setting,
-                        value instanceof String[] all ? String.join(",", all) : value.toString());
+                        value instanceof String[] all
+                                ? setting.join(List.of(all))
+                                : value.toString());
             }
         }
         return flags;

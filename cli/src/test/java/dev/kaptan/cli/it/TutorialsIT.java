@@ -114,6 +114,16 @@ class TutorialsIT {
                         "safe: no findings");
     }
 
+    @Test
+    @Tag("nightly")
+    void javaBuildTools() throws IOException {
+        assumeThat(ExternalTools.missing()).as("missing tools").isEmpty();
+
+        assertThat(follow("java-build-tools.md"))
+                .containsSubsequence(
+                        "Hello from jib-", "Hello from hello-", "Hello from Quarkus\n");
+    }
+
     private String follow(String tutorial) throws IOException {
         return run(scriptOf(tutorial));
     }

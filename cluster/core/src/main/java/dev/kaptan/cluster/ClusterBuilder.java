@@ -19,6 +19,7 @@ import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.cluster.memory.PersistentStore;
 import dev.kaptan.cluster.snapshot.ExportedObjects;
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
@@ -386,8 +387,9 @@ public final class ClusterBuilder {
         }
         // Even without nodes, it deletes those that a persistent store has from an earlier run.
         if (nodes != null || (store != null && !customResourcesOnly)) {
-            components.add(
-                    chosen.simulatedNodes(clients, Objects.requireNonNullElse(nodes, 0), kubelets));
+            var saved = exported == null ? List.<String>of() : exported.manifest().chosenNames();
+            var names = SnapshotManifest.nodeNames(saved, Objects.requireNonNullElse(nodes, 0));
+            components.add(chosen.simulatedNodes(clients, names, kubelets));
         }
         var election = chosen.election();
         if (election != null) {

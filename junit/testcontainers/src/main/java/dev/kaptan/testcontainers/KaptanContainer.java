@@ -57,6 +57,7 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
      */
     private static final String DOCKER_SOCKET = "/run/docker.sock";
 
+    private static final String CONFIG = "/cluster.yaml";
     private static final Set<String> HOSTS_IN_CERTIFICATE = Set.of("localhost", "127.0.0.1");
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(3);
 
@@ -118,6 +119,20 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
      */
     public KaptanContainer withKubernetesVersion(String version) {
         return withOption("kubernetes-version", version);
+    }
+
+    /**
+     * Takes the options of a cluster file of Kaptan, kind or k3d. The other methods override it.
+     *
+     * <p>The file is read in the container, which has none of the host's other files. Its ports are
+     * not published, and the API server keeps this container's.
+     */
+    public KaptanContainer withConfig(MountableFile file) {
+        withCopyFileToContainer(file, CONFIG);
+        return withOption("config", CONFIG)
+                .withOption("data-dir", "/data/kaptan/default")
+                .withOption("port", String.valueOf(API_PORT))
+                .withOption("publish", "none");
     }
 
     /**

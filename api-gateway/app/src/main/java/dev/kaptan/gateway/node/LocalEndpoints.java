@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.node;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.server.exchange.BackendForwarder;
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -26,6 +28,8 @@ public final class LocalEndpoints {
     private record Simulation(Predicate<String> nodes, BackendForwarder kubelets) {}
 
     private volatile Simulation simulation = new Simulation(name -> false, BackendForwarder.NONE);
+    private volatile Function<ApiResponse.NodeStream, @Nullable BackendForwarder> pods =
+            stream -> null;
 
     /** Hands all requests for some nodes to a forwarder. Their addresses are not their own. */
     public void simulate(Predicate<String> names, BackendForwarder kubelets) {
@@ -36,6 +40,16 @@ public final class LocalEndpoints {
     public @Nullable BackendForwarder simulatorOf(@Nullable String node) {
         var current = simulation;
         return node != null && current.nodes().test(node) ? current.kubelets() : null;
+    }
+
+    /** Lets a forwarder respond to the logs, exec, attach and port-forward of some Pods. */
+    public void servePods(Function<ApiResponse.NodeStream, @Nullable BackendForwarder> forwarders) {
+        pods = forwarders;
+    }
+
+    /** Returns what responds in the place of a Pod's agent, or null. */
+    public @Nullable BackendForwarder forwarderOf(ApiResponse.NodeStream stream) {
+        return pods.apply(stream);
     }
 
     public void addNode(String name, InProcessEndpoint endpoint) {

@@ -44,9 +44,10 @@ public interface Backend extends AutoCloseable {
      *
      * @param runPods false leaves the Pods that are bound to the Nodes pending
      */
-    default Component simulatedNodes(ComponentClients clients, int count, boolean runPods) {
+    default Component simulatedNodes(
+            ComponentClients clients, List<String> names, boolean runPods) {
         return new SimulatedNodesComponent(
-                clients, clock(), count, ClusterIpFamily.IPV4, runPods ? PodScript.NONE : null);
+                clients, clock(), names, ClusterIpFamily.IPV4, runPods ? PodScript.NONE : null);
     }
 
     /**

@@ -15,7 +15,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /** Registers the Nodes {@code node-1} to {@code node-N}, and simulates their Pods (ADR 60). */
 public final class SimulatedNodesComponent implements Component {
@@ -38,13 +37,13 @@ public final class SimulatedNodesComponent implements Component {
     public SimulatedNodesComponent(
             ComponentClients clients,
             Clock clock,
-            int count,
+            List<String> names,
             ClusterIpFamily family,
             @Nullable PodScript script) {
         this.family = family;
         this.clients = clients;
         this.clock = clock;
-        this.names = IntStream.rangeClosed(1, count).mapToObj(number -> "node-" + number).toList();
+        this.names = List.copyOf(names);
         this.script = script;
     }
 

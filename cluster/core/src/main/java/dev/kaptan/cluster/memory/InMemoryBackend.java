@@ -371,10 +371,10 @@ public final class InMemoryBackend implements Backend {
     }
 
     @Override
-    public Component simulatedNodes(ComponentClients clients, int count, boolean runPods) {
+    public Component simulatedNodes(ComponentClients clients, List<String> names, boolean runPods) {
         var component =
                 new SimulatedNodesComponent(
-                        clients, clock, count, family(), runPods ? instrumentation.script() : null);
+                        clients, clock, names, family(), runPods ? instrumentation.script() : null);
         nodes = component;
         return component;
     }

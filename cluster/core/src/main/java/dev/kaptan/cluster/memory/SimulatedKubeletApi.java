@@ -19,8 +19,6 @@ import dev.kaptan.runtime.LogOptions;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -79,9 +77,9 @@ public record SimulatedKubeletApi(
 
     private static void sendResult(ExecResult result, Exchange exchange) {
         var name =
-                WebSocketProtocols.offered(exchange).stream()
-                        .filter(List.of(ChannelProtocol.names())::contains)
-                        .findFirst()
+                ChannelProtocol.choose(
+                                WebSocketProtocols.offered(exchange),
+                                List.of(ChannelProtocol.names()))
                         .orElse(null);
         var protocol = ChannelProtocol.of(name);
         exchange.upgradeToWebSocket(
@@ -101,7 +99,7 @@ public record SimulatedKubeletApi(
                 lookup(target, containers -> containers.forLogs(target.container(), previous))
                         .container()
                         .id();
-        var options = logOptions(query, query.flag("follow") && !previous);
+        var options = logOptions(query, query.flag("follow") && !previous, clock);
         var out = exchange.out();
         exchange.setContentType("text/plain");
         try (var disconnect = exchange.onDisconnect(Thread.currentThread()::interrupt)) {
@@ -119,9 +117,11 @@ public record SimulatedKubeletApi(
         }
     }
 
-    private LogOptions logOptions(QueryParameters query, boolean follow) {
+    /** Reads the query of a kubelet's {@code containerLogs}. */
+    public static LogOptions logOptions(
+            QueryParameters query, boolean follow, InstantSource clock) {
         try {
-            var seconds = number(query, "sinceSeconds");
+            var seconds = query.number("sinceSeconds");
             var time = query.first("sinceTime");
             var since =
                     seconds != null
@@ -131,15 +131,11 @@ public record SimulatedKubeletApi(
                     follow,
                     query.flag("timestamps"),
                     since,
-                    number(query, "tailLines"),
-                    number(query, "limitBytes"));
+                    query.number("tailLines"),
+                    query.number("limitBytes"));
         } catch (IllegalArgumentException | DateTimeException invalid) {
             throw ApiException.badRequest(String.valueOf(invalid.getMessage()));
         }
-    }
-
-    private static @Nullable Long number(QueryParameters query, String name) {
-        return query.first(name).isEmpty() ? null : Long.valueOf(query.first(name));
     }
 
     /** Runs a scripted command, and returns the streams that the client asked for. */

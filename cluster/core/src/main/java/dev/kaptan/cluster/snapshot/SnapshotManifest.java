@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The identity of a saved cluster: what its objects depend on, and its options.
@@ -53,7 +54,8 @@ public record SnapshotManifest(
 
     /** Checks the values, which may come from a hostile file. */
     public SnapshotManifest {
-        if (nodeName != null && !nodeName.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
+        if (!Stream.concat(Stream.ofNullable(nodeName), chosenNames(options).stream())
+                .allMatch(name -> name.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?"))) {
             throw new IllegalArgumentException("its node name is invalid");
         }
         int most =
@@ -66,9 +68,24 @@ public record SnapshotManifest(
 
     /** Returns the names of the host's nodes. */
     public List<String> nodeNames() {
-        return nodeName != null
-                ? List.of(nodeName)
-                : IntStream.rangeClosed(1, nodes).mapToObj(i -> "node-" + i).toList();
+        return nodeName != null ? List.of(nodeName) : nodeNames(chosenNames(), nodes);
+    }
+
+    /** Returns the value of {@code --node-names}. */
+    public List<String> chosenNames() {
+        return chosenNames(options);
+    }
+
+    private static List<String> chosenNames(Map<String, String> options) {
+        var names = options.get("node-names");
+        return names == null ? List.of() : List.of(names.split(",", -1));
+    }
+
+    /** Returns that many names: the chosen ones, and then {@code node-N} by position. */
+    public static List<String> nodeNames(List<String> chosen, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> i < chosen.size() ? chosen.get(i) : "node-" + (i + 1))
+                .toList();
     }
 
     /** Returns whether the cluster was saved in a data directory, given as an absolute path. */

@@ -36,7 +36,8 @@ class ReplicaElectionTest {
                 standby.start(stop);
                 send(leader, "POST");
                 send(standby, "GET");
-                assertThatThrownBy(() -> send(standby, "PUT")).hasMessageContaining("not the leader");
+                assertThatThrownBy(() -> send(standby, "PUT"))
+                        .hasMessageContaining("not the leader");
             }
             assertThatThrownBy(() -> send(leader, "PATCH")).hasMessageContaining("not the leader");
             assertThat(served).containsExactly("POST", "GET");

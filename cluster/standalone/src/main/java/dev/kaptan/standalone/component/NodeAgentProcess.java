@@ -5,6 +5,7 @@ import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.install.Installation;
 
 import org.slf4j.Logger;
@@ -84,6 +85,12 @@ final class NodeAgentProcess implements Component {
                         "--pod-cidr=" + options.engine().podRange(),
                         "--service-cidr=" + options.services().services(),
                         "--ip-family=" + options.services().family()));
+        var config = options.features().config();
+        config.list(ClusterSetting.NODE_MOUNT, node)
+                .forEach(each -> command.add("--node-mount=" + each));
+        config.list(ClusterSetting.SET).stream()
+                .filter(each -> each.startsWith("kaptan.agent."))
+                .forEach(each -> command.add("--set=" + each));
         return network.inNamespace(node, command);
     }
 

@@ -54,6 +54,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -69,6 +70,7 @@ public final class StandaloneCluster implements Backend {
     private final InProcessGateway gateway = new InProcessGateway();
     private final @Nullable StoreComponent store;
     private final List<NodeAgentComponent> agents = new ArrayList<>();
+    private @Nullable KaptanCluster built;
 
     /**
      * @param runtime replaces the engine of the options, and leaves the host's network alone; null
@@ -91,7 +93,8 @@ public final class StandaloneCluster implements Backend {
         if (PortPublisher.isNeeded()) {
             builder.disable(BuiltInComponent.SERVICELB.key()); // the port publisher takes its place
         }
-        return builder.build();
+        built = builder.build();
+        return built;
     }
 
     /**
@@ -170,6 +173,12 @@ public final class StandaloneCluster implements Backend {
             processes.add(
                     new AgentlessNodesComponent(options, clients, gateway.endpoints(), clock()));
         }
+        processes.add(
+                new ControlPlanePods(
+                        options,
+                        clients,
+                        gateway.endpoints(),
+                        () -> Objects.requireNonNull(built).unready()));
         return Stream.concat(agents.stream(), processes.stream()).toList();
     }
 
@@ -178,7 +187,7 @@ public final class StandaloneCluster implements Backend {
         var kubeconfig =
                 switch (component.name()) {
                     case "kubelet" -> "kubelet-" + component.host() + ".conf";
-                    case AgentlessNodesComponent.NAME -> "kubeconfig";
+                    case AgentlessNodesComponent.NAME, ControlPlanePods.NAME -> "kubeconfig";
                     case SchedulerSettings.COMPONENT -> "scheduler.conf";
                     default -> "controller-manager.conf";
                 };

@@ -15,13 +15,16 @@ import java.util.stream.Stream;
  * What a standalone cluster serves and runs.
  *
  * @param release the Kubernetes release whose API is served
+ * @param config has the options that describe the nodes, ports and properties
  */
-public record ClusterFeatures(KubernetesRelease release, ComponentSelection components) {
+public record ClusterFeatures(
+        KubernetesRelease release, ComponentSelection components, ClusterConfig config) {
 
     public static final ClusterFeatures DEFAULT =
             new ClusterFeatures(
                     KubernetesRelease.DEFAULT,
-                    new ComponentSelection(null, Set.of(), Plugins.NONE));
+                    new ComponentSelection(null, Set.of(), Plugins.NONE),
+                    ClusterConfig.DEFAULTS);
 
     /**
      * Reads the saved options, and loads the plugins.
@@ -35,7 +38,8 @@ public record ClusterFeatures(KubernetesRelease release, ComponentSelection comp
                 new ComponentSelection(
                         null,
                         disabledIn(config),
-                        plugins == null ? Plugins.NONE : PluginDirectory.load(plugins)));
+                        plugins == null ? Plugins.NONE : PluginDirectory.load(plugins)),
+                config);
     }
 
     /** Returns the names in {@code --disable}, without checking them or loading a plugin. */

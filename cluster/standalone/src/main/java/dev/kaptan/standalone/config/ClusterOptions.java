@@ -11,6 +11,8 @@ import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.embedded.NodeNetwork;
 import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
@@ -94,6 +96,11 @@ public record ClusterOptions(
         if (nodes > 1 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
             throw new IllegalArgumentException(
                     "a host of kaptan init runs exactly one node: omit --nodes");
+        }
+        if (features.config().isSet(ClusterSetting.NODE_NAMES)
+                && ClusterMetadata.read(dataDirectory).nodeName() != null) {
+            throw new IllegalArgumentException(
+                    "kaptan init names its node with --node-name: omit --node-names");
         }
         // Another network's plugins would not run in a node's namespace, and joining hosts do not
         // learn the option.
@@ -254,7 +261,7 @@ public record ClusterOptions(
         if (named != null) {
             return List.of(named);
         }
-        return IntStream.rangeClosed(1, nodes).mapToObj(i -> "node-" + i).toList();
+        return new DataDirectoryLayout(dataDirectory).nodeNames(nodes);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
@@ -53,7 +54,7 @@ public record JoinedNodeSettings(NodeEngine engine, AgentSettings agent, Environ
                         });
         var family = services.family();
         ClusterNetworkSelector.requireSupport(engine, family, true);
-        var environment = ServiceSettings.processEnvironment();
+        var environment = ServiceSettings.processEnvironment(ClusterConfig.DEFAULTS);
         var settings =
                 ServiceSettings.agent(
                         environment,

@@ -20,6 +20,8 @@ import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.scheduler.boot.SchedulerProperties;
 import dev.kaptan.service.boot.KnownProperties;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
@@ -33,6 +35,7 @@ import dev.kaptan.state.client.StoreEndpoints;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.util.unit.DataSize;
 
@@ -57,24 +60,28 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
     public static final int SCHEDULER_PORT = 10259;
     public static final int CONTROLLERS_PORT = 10257;
 
-    /** Small, because up to two segments of the log stay in the heap that all services share. */
-    private static final DataSize SEGMENT_SIZE = DataSize.ofMegabytes(8);
-
     /** Members on separate hosts then replace a lost leader no later than etcd's do (ADR 97). */
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
     /** See {@link #processEnvironment}. */
     public static ServiceSettings of(ClusterOptions options, ClusterPki pki) {
-        return new ServiceSettings(options, pki, processEnvironment());
+        return new ServiceSettings(options, pki, processEnvironment(options.features().config()));
     }
 
     /**
-     * Reads the environment variables and system properties of this process.
+     * Reads {@code --set}, and then the system properties and environment variables of this
+     * process.
      *
      * @throws IllegalArgumentException if one of them names no property of its service
      */
-    static Environment processEnvironment() {
+    public static Environment processEnvironment(ClusterConfig config) {
         var environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(
+                        new MapPropertySource(
+                                PropertyBinder.OPTIONS,
+                                Map.copyOf(ClusterConfig.pairs(config.list(ClusterSetting.SET)))));
         ConfigurationPropertySources.attach(environment);
         KnownProperties.requireKnown(
                 environment,
@@ -127,7 +134,6 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                                     StateProperties::dataDir,
                                     options.dataDirectory().resolve(member.directory()))
                             .set(StateProperties::quota, DataSize.ofBytes(quota))
-                            .set(StateProperties::segmentSize, SEGMENT_SIZE)
                             .set(
                                     StateProperties::listen,
                                     (plane == null ? LOOPBACK : "0.0.0.0") + ":" + member.port())
@@ -243,6 +249,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                         ifExists(directory.resolve("token-webhook.yaml")));
         var layout = new DataDirectoryLayout(directory);
         var webhook = ifExists(layout.auditWebhook());
+        if (environment.containsProperty("kaptan.gateway.audit.policy-file")) {
+            gateway.in(GatewayProperties::audit).setDefault(Audit::logPath, layout.auditLog());
+        }
         if (Files.exists(layout.auditPolicy()) || webhook != null) { // a webhook needs a policy
             gateway.in(GatewayProperties::audit)
                     .set(Audit::policyFile, layout.auditPolicy())
@@ -343,15 +352,19 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
     }
 
     private static void addEviction(PropertyBinder<EvictionProperties> eviction) {
-        eviction.set(EvictionProperties::evictionHard, WorkstationEvictionThresholds.EVICTION_HARD)
-                .set(
+        eviction.setDefault(
+                        EvictionProperties::evictionHard,
+                        WorkstationEvictionThresholds.EVICTION_HARD)
+                .setDefault(
                         EvictionProperties::imageGcHighThresholdPercent,
                         WorkstationEvictionThresholds.IMAGE_GC_HIGH_THRESHOLD_PERCENT);
     }
 
     private void addNode(PropertyBinder<AgentProperties> agent, int index) {
         var node = options.nodeNames().get(index);
+        var mounts = options.features().config().list(ClusterSetting.NODE_MOUNT, node);
         agent.set(AgentProperties::nodeName, node)
+                .set(AgentProperties::mounts, mounts.isEmpty() ? null : mounts)
                 .set(AgentProperties::dataDir, options.dataDirectory().resolve("nodes/" + node))
                 .set(
                         AgentProperties::clusterCidr,

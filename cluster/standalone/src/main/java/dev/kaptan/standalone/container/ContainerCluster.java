@@ -14,6 +14,7 @@ import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
 
+import org.apache.commons.compress.archivers.examples.Expander;
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
@@ -337,6 +338,20 @@ public final class ContainerCluster implements AutoCloseable {
         DurableFiles.stream(
                 file,
                 out -> container.shell(InputStream.nullInputStream(), out, "cat \"$1\"", path));
+    }
+
+    /** Copies the files below a directory of the container into one of the host. */
+    public void downloadDirectory(String path, Path directory)
+            throws IOException, InterruptedException {
+        var archive = Files.createTempFile("kaptan-download", ".tar");
+        try {
+            try (var out = Files.newOutputStream(archive)) {
+                container.shell(InputStream.nullInputStream(), out, "tar -C \"$1\" -c .", path);
+            }
+            new Expander().expand("tar", archive, Files.createDirectories(directory));
+        } finally {
+            Files.delete(archive);
+        }
     }
 
     /** Removes the container with all data and all published ports. */

@@ -52,10 +52,12 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
         variables.putAll(ProxyVariables.forContainers(environment));
         return new NodeContainerSpec(
                 config.number(ClusterSetting.PORT),
-                Stream.concat(
+                Stream.of(
                                 config.mounts().stream(),
+                                config.nodeMountSources().stream(),
                                 Stream.of(ClusterSetting.MANIFESTS, ClusterSetting.PLUGINS)
                                         .flatMap(each -> Stream.ofNullable(config.path(each))))
+                        .flatMap(paths -> paths)
                         .map(NodeContainerSpec::requireShareable)
                         .distinct()
                         .toList(),
@@ -69,7 +71,7 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
                             + " cannot be shared, because the container needs its own: choose"
                             + " another directory");
         }
-        if (!Files.isDirectory(directory)) {
+        if (!Files.exists(directory)) {
             throw new IllegalArgumentException(
                     directory + " is not a directory: create it, or change --mount or --manifests");
         }

@@ -1,12 +1,15 @@
 package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.NodeMount;
 import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +50,11 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
 
     public ClusterConfig with(ClusterSetting setting, Object value) {
         return with(Map.of(setting, value.toString()));
+    }
+
+    /** Returns this configuration with other items of a list setting. */
+    public ClusterConfig withList(ClusterSetting setting, List<String> items) {
+        return with(setting, items.isEmpty() ? NONE : setting.join(items));
     }
 
     ClusterConfig with(Map<ClusterSetting, String> flags, Path base) {
@@ -97,9 +105,61 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
         return value == null ? null : IpPrefix.parseSubnet(value);
     }
 
+    /** Returns the items of a list setting; empty if it is not set. */
+    public List<String> list(ClusterSetting setting) {
+        var value = get(setting);
+        return value == null ? List.of() : setting.split(value);
+    }
+
+    /** Returns the values of a {@link NodeScoped} list that apply to a node. */
+    public List<String> list(ClusterSetting setting, String node) {
+        return list(setting).stream()
+                .map(NodeScoped::parse)
+                .filter(each -> each.appliesTo(node))
+                .map(NodeScoped::value)
+                .toList();
+    }
+
     /** Returns the absolute paths of {@link ClusterSetting#MOUNT}. */
     public List<Path> mounts() {
-        var value = get(ClusterSetting.MOUNT);
-        return value == null ? List.of() : Stream.of(value.split(",")).map(Path::of).toList();
+        return list(ClusterSetting.MOUNT).stream().map(Path::of).toList();
+    }
+
+    /** Returns the paths of the host that {@link ClusterSetting#NODE_MOUNT} shows to any node. */
+    public List<Path> nodeMountSources() {
+        return list(ClusterSetting.NODE_MOUNT).stream()
+                .map(each ->
+                        NodeMount.parse(NodeScoped.parse(each).value(), Path.of("")).hostPath())
+                .distinct()
+                .toList();
+    }
+
+    public List<String> nodeNames() {
+        return SnapshotManifest.nodeNames(
+                list(ClusterSetting.NODE_NAMES), number(ClusterSetting.NODES));
+    }
+
+    /** Returns the ports that the options publish, including that of the local registry. */
+    public List<PortMapping> portMappings() {
+        return Stream.concat(
+                        list(ClusterSetting.PUBLISH).stream(),
+                        list(ClusterSetting.LOCAL_REGISTRY).stream().map(port -> port + ":" + port))
+                .map(PortMapping::parse)
+                .toList();
+    }
+
+    /**
+     * Returns the entries of a list whose items are {@code KEY=VALUE}. The last one of a key wins.
+     */
+    public static Map<String, String> pairs(List<String> items) {
+        var pairs = new LinkedHashMap<String, String>();
+        items.stream().map(item -> item.split("=", 2)).forEach(pair -> pairs.put(pair[0], pair[1]));
+        return pairs;
+    }
+
+    /** Returns whether a setting has another value here than there, defaults included. */
+    public boolean differsFrom(ClusterConfig other) {
+        return Stream.of(ClusterSetting.values())
+                .anyMatch(setting -> !Objects.equals(get(setting), other.get(setting)));
     }
 }

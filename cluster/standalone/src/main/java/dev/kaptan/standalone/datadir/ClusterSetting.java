@@ -2,15 +2,17 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.NodeMount;
 import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Objects;
 
 /** An option of {@code kaptan up} that is saved in the data directory. */
 public enum ClusterSetting {
@@ -18,6 +20,17 @@ public enum ClusterSetting {
     STATE_PORT("2379", "Port of the etcd-compatible store"),
     STATE_MEMBERS("1", "Number of store members: 1, 3 or 5"),
     NODES("1", "Number of nodes on this host. Lowering it drains and removes the last nodes"),
+    NODE_NAMES(null, "Names of the first nodes, instead of node-1, node-2 and so on"),
+    NODE_LABEL(null, "Label of one node, or of all"),
+    NODE_TAINT(null, "Taint of one node, or of all"),
+    NODE_MOUNT(null, "Path of the host that hostPath and local volumes find under another one"),
+    PUBLISH(null, "Port of the host that leads to a node port, host port, LoadBalancer or Ingress"),
+    IMAGE(null, "Image or archive that each up loads, as kaptan image load does"),
+    LOCAL_REGISTRY(null, "Port on localhost of a registry that the host and all nodes can use"),
+    REGISTRY_MIRROR(null, "Mirror that is tried before a registry. Docker has its own"),
+    CONTEXT(null, "Name of the kubeconfig context, which up then adds to your own kubeconfig"),
+    TLS_SAN(null, "Further name or address in the API server's certificate"),
+    SET(null, "Property of a service, such as kaptan.agent.max-pods=250"),
     KUBERNETES_VERSION(
             KubernetesRelease.DEFAULT.toString(),
             "Kubernetes release whose API is served: "
@@ -57,6 +70,9 @@ public enum ClusterSetting {
                     "100.64.0.0/10",
                     "198.18.0.0/15");
 
+    private static final String LABEL_VALUE = "[A-Za-z0-9]([-\\w.]{0,61}[A-Za-z0-9])?";
+    private static final String LABEL_KEY = "([a-z0-9][-a-z0-9.]{0,252}/)?" + LABEL_VALUE;
+
     private final @Nullable String defaultValue;
     private final String description;
 
@@ -78,7 +94,15 @@ public enum ClusterSetting {
     /** Returns the placeholder for the value in the help, such as {@code PORT}. */
     public String valueLabel() {
         return switch (this) {
-            case PORT, STATE_PORT -> "PORT";
+            case PORT, STATE_PORT, LOCAL_REGISTRY -> "PORT";
+            case NODE_LABEL -> "KEY=VALUE[@NODE]";
+            case NODE_TAINT -> "KEY[=VALUE]:EFFECT[@NODE]";
+            case NODE_MOUNT -> "HOST_PATH:NODE_PATH[:ro][@NODE]";
+            case PUBLISH -> "[ADDRESS:]HOST_PORT:NODE_PORT[/udp][@NODE]";
+            case IMAGE -> "IMAGE";
+            case REGISTRY_MIRROR -> "REGISTRY=URL";
+            case CONTEXT, TLS_SAN -> "NAME";
+            case SET -> "PROPERTY=VALUE";
             case STATE_MEMBERS, NODES -> "COUNT";
             case KUBERNETES_VERSION -> "VERSION";
             case ENGINE -> "ENGINE";
@@ -88,13 +112,44 @@ public enum ClusterSetting {
             case POD_CIDR, SERVICE_CIDR -> "CIDR";
             case IP_FAMILY -> "FAMILY";
             case POD_NETWORK -> "MODE";
-            case DISABLE -> "NAMES";
+            case DISABLE, NODE_NAMES -> "NAMES";
             case MANIFESTS, PLUGINS -> "DIR";
             case MOUNT -> "DIRS";
             case ETCD_SERVERS -> "URLS";
             case ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
             case LOGGING_FORMAT -> "FORMAT";
         };
+    }
+
+    /**
+     * Returns what separates the items of a list, whose flag can be repeated; null for a single
+     * value.
+     */
+    public @Nullable String separator() {
+        return switch (this) {
+            case DISABLE, MOUNT, NODE_NAMES -> ",";
+            case NODE_LABEL,
+                    NODE_TAINT,
+                    NODE_MOUNT,
+                    PUBLISH,
+                    IMAGE,
+                    REGISTRY_MIRROR,
+                    TLS_SAN,
+                    SET ->
+                    "\n";
+            default -> null;
+        };
+    }
+
+    /** Returns the items of a value; one for a setting that is no list. */
+    public List<String> split(String value) {
+        var separator = separator();
+        return separator == null ? List.of(value) : List.of(value.split(separator, -1));
+    }
+
+    /** The inverse of {@link #split}. */
+    public String join(Collection<String> items) {
+        return String.join(Objects.requireNonNullElse(separator(), ","), items);
     }
 
     /** Returns the values for shell completion; empty if there is no fixed set. */
@@ -126,17 +181,56 @@ public enum ClusterSetting {
      * @param base the directory against which a relative path is resolved
      * @throws IllegalArgumentException if the value is malformed
      */
-    String normalize(String value, Path base) {
+    public String normalize(String value, Path base) {
+        if (separator() != null && value.isEmpty()) {
+            throw new IllegalArgumentException(flag() + " must have a value, or be none");
+        }
+        return join(
+                split(value).stream().map(item -> normalizeItem(item, base)).distinct().toList());
+    }
+
+    private String normalizeItem(String value, Path base) {
         switch (this) {
             case MANIFESTS, PLUGINS, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
                 return base.toAbsolutePath().resolve(value).normalize().toString();
             }
             case MOUNT -> {
-                require(value, "[^,]+(,[^,]+)*", "directories separated by commas");
-                return Stream.of(value.split(","))
-                        .map(each -> MANIFESTS.normalize(each, base))
-                        .collect(Collectors.joining(","));
+                require(value, ".+", "directories separated by commas");
+                return MANIFESTS.normalize(value, base);
             }
+            case IMAGE -> {
+                require(value, "[^-].*", "the name of an image, or an archive");
+                var file = MANIFESTS.normalize(value, base);
+                return Files.isRegularFile(Path.of(file)) ? file : value;
+            }
+            case NODE_MOUNT -> {
+                var scoped = NodeScoped.parse(value);
+                var mount = NodeMount.parse(scoped.value(), base);
+                return new NodeScoped(mount.toString(), scoped.node()).toString();
+            }
+            case PUBLISH -> PortMapping.parse(value);
+            case NODE_NAMES ->
+                    require(value, NodeScoped.NODE_NAME, "names of a-z, 0-9, '-' and '.'");
+            case NODE_LABEL ->
+                    require(
+                            NodeScoped.parse(value).value(),
+                            LABEL_KEY + "=(" + LABEL_VALUE + ")?",
+                            valueLabel());
+            case NODE_TAINT ->
+                    require(
+                            NodeScoped.parse(value).value(),
+                            LABEL_KEY
+                                    + "(=("
+                                    + LABEL_VALUE
+                                    + ")?)?:(NoSchedule|PreferNoSchedule|NoExecute)",
+                            valueLabel());
+            case REGISTRY_MIRROR ->
+                    require(value, "(\\*|[-\\w.:]+)=https?://[-\\w.:/]+", valueLabel());
+            case CONTEXT ->
+                    require(value, "[A-Za-z][-\\w.@/]*", "a name that starts with a letter");
+            case TLS_SAN -> require(value, "[-\\w.:*]+", "a DNS name or an IP address");
+            case SET -> require(value, "kaptan\\.[^=\\s]+=.*", "kaptan.PROPERTY=VALUE");
+            case LOCAL_REGISTRY -> PortMapping.parse(value + ":" + value);
             case PORT, STATE_PORT, STATE_MEMBERS, NODES -> require(value, "\\d{1,9}", "a number");
             case IP_FAMILY -> require(value, "ipv4|ipv6|dual", "ipv4, ipv6 or dual");
             case LOGGING_FORMAT -> require(value, "text|json", "text or json");
@@ -145,7 +239,7 @@ public enum ClusterSetting {
             case MEMORY -> MemorySize.parse(value);
             case POD_CIDR -> requirePrivateRange(value, 0);
             case SERVICE_CIDR -> requirePrivateRange(value, 1);
-            case DISABLE -> require(value, "[^,]+(,[^,]+)*", "names separated by commas");
+            case DISABLE -> require(value, ".+", "names separated by commas");
             case ENGINE, APISERVER_ADVERTISE_ADDRESS, POD_NETWORK, ETCD_SERVERS ->
                     require(value, "\\S.*", "a value");
         }

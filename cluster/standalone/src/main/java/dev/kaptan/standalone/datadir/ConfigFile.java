@@ -2,11 +2,14 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.service.DurableFiles;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -33,7 +36,7 @@ public record ConfigFile(Path dataDirectory) {
         }
         try {
             var settings = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
-            FlatYaml.parse(Files.readString(path()))
+            FlatYaml.parse(Files.readString(path()), ConfigFile::joinList)
                     .forEach((key, value) ->
                             settings.put(
                                     setting(key), Objects.toString(value, ClusterConfig.NONE)));
@@ -46,6 +49,12 @@ public record ConfigFile(Path dataDirectory) {
     /** Like {@link #read}, but ignores a file in a directory that is not yet Kaptan's. */
     public ClusterConfig readIfMarked() throws IOException {
         return DataDirectoryMarker.isMarked(dataDirectory) ? read() : ClusterConfig.DEFAULTS;
+    }
+
+    private static @Nullable String joinList(String key, List<String> items) {
+        return setting(key).separator() == null
+                ? null
+                : items.isEmpty() ? ClusterConfig.NONE : setting(key).join(items);
     }
 
     private static ClusterSetting setting(String key) {
@@ -83,7 +92,13 @@ public record ConfigFile(Path dataDirectory) {
             if (value == null) {
                 text.append("#").append(setting.key()).append(":\n");
             } else {
-                text.append(FlatYaml.render(Map.of(setting.key(), typed(value))));
+                text.append(
+                        FlatYaml.render(
+                                Map.of(
+                                        setting.key(),
+                                        "\n".equals(setting.separator())
+                                                ? setting.split(value)
+                                                : typed(value))));
             }
         }
         return text.toString();

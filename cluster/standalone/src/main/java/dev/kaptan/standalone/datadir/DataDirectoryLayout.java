@@ -3,10 +3,12 @@ package dev.kaptan.standalone.datadir;
 import static dev.kaptan.cluster.snapshot.SnapshotManifest.MAX_AGENTS;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
+import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -53,6 +55,7 @@ public record DataDirectoryLayout(Path directory) {
                     ClusterMetadata.NAME,
                     "network.conf",
                     "node-count",
+                    "node-names",
                     "restore-committed",
                     "scheduler.conf",
                     "shared-keys",
@@ -267,12 +270,55 @@ public record DataDirectoryLayout(Path directory) {
         return Files.exists(file.resolveSibling(DataDirectoryMarker.MARKER));
     }
 
-    /** Returns the number of nodes that the cluster has, counting up from {@code node-1}. */
-    public int nodes() {
-        int count = 0;
-        while (Files.exists(directory.resolve(kubeconfigOf("node-" + (count + 1))))) {
-            count++;
+    /** Returns the names that the cluster's first nodes have or had. */
+    public List<String> nodeNames(int count) {
+        var file = directory.resolve("node-names");
+        try {
+            return SnapshotManifest.nodeNames(
+                    Files.exists(file) ? Files.readAllLines(file) : List.of(), count);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Returns the names of the nodes at a start: the wanted ones, and then those to be removed.
+     *
+     * @throws IllegalArgumentException if that would rename a node or repeat a name
+     */
+    public List<String> nodeNamesAtStart(List<String> wanted) {
+        var names = new ArrayList<>(nodeNames(nodes()));
+        for (int i = 0; i < wanted.size(); i++) {
+            if (i == names.size()) {
+                names.add(wanted.get(i));
+            } else if (!names.get(i).equals(wanted.get(i))) {
+                throw new IllegalArgumentException(
+                        "the node %s cannot become %s: nodes are added and removed only at the end, and keep their names until a reset"
+                                .formatted(names.get(i), wanted.get(i)));
+            }
+        }
+        if (Set.copyOf(names).size() < names.size()) {
+            throw new IllegalArgumentException("two nodes have the same name: " + names);
+        }
+        return names;
+    }
+
+    /** Records the result of {@link #nodeNamesAtStart}. */
+    public void recordNodeNames(List<String> names) throws IOException {
+        if (!names.equals(nodeNames(names.size()))) {
+            DurableFiles.write(directory.resolve("node-names"), String.join("\n", names) + "\n");
+        }
+    }
+
+    /** Returns the number of nodes that the cluster has. */
+    public int nodes() {
+        int count =
+                (int)
+                        nodeNames(MAX_AGENTS).stream()
+                                .distinct()
+                                .takeWhile(
+                                        node -> Files.exists(directory.resolve(kubeconfigOf(node))))
+                                .count();
         try {
             return count < MAX_AGENTS
                     ? count

@@ -11,6 +11,8 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
 
 /** YAML files that map keys to single values. */
 final class FlatYaml {
@@ -23,14 +25,28 @@ final class FlatYaml {
      * @throws IllegalArgumentException with a one-line message, if the text is not such a map
      */
     static Map<String, @Nullable String> parse(String text) {
+        return parse(text, (_, _) -> null);
+    }
+
+    /**
+     * @param lists joins the items of a key's list; returns null if that key takes none
+     */
+    static Map<String, @Nullable String> parse(
+            String text, BiFunction<String, List<String>, @Nullable String> lists) {
         var values = new LinkedHashMap<String, @Nullable String>();
         var document = load(text);
         if (document instanceof Map<?, ?> entries) {
             entries.forEach((key, value) -> {
-                if (value instanceof Map || value instanceof List) {
+                var single =
+                        value instanceof List<?> items
+                                ? lists.apply(
+                                        String.valueOf(key),
+                                        items.stream().map(String::valueOf).toList())
+                                : Objects.toString(value, null);
+                if (value instanceof Map || (value != null && single == null)) {
                     throw new IllegalArgumentException(key + " must be a single value");
                 }
-                values.put(String.valueOf(key), value == null ? null : value.toString());
+                values.put(String.valueOf(key), single);
             });
         } else if (document != null) {
             throw new IllegalArgumentException("expected lines such as 'key: value'");

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The optional file {@code registries.yaml} of a data directory, in the format of k3s. */
 public record RegistriesFile(Path dataDirectory) {
@@ -51,6 +52,20 @@ public record RegistriesFile(Path dataDirectory) {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(path() + " is invalid: " + e.getMessage(), e);
         }
+    }
+
+    /** Like {@link #read}, and adds the options' mirrors after those of the file. */
+    public RegistrySettings readWithMirrors(ClusterConfig config) throws IOException {
+        var file = read();
+        var mirrors = new HashMap<>(file.mirrors());
+        for (var item : config.list(ClusterSetting.REGISTRY_MIRROR)) {
+            var pair = item.split("=", 2);
+            mirrors.merge(
+                    pair[0],
+                    List.of(URI.create(pair[1])),
+                    (first, next) -> Stream.concat(first.stream(), next.stream()).toList());
+        }
+        return new RegistrySettings(mirrors, file.hosts());
     }
 
     /** Parses YAML. Errors quote no text, which may be a password. */

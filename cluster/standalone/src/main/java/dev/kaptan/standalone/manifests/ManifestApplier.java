@@ -1,6 +1,5 @@
 package dev.kaptan.standalone.manifests;
 
-import dev.kaptan.client.manifest.CrdEstablishedWaiter;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
@@ -13,7 +12,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 
@@ -196,17 +194,7 @@ final class ManifestApplier {
                 new ObjectMetaBuilder(object.getMetadata())
                         .addToAnnotations(FILE_ANNOTATION, file)
                         .build());
-        try {
-            client.resource(object)
-                    .inNamespace(AppliedObjectRef.namespace(object))
-                    .fieldValidation(Validation.STRICT)
-                    .fieldManager(FIELD_MANAGER)
-                    .forceConflicts()
-                    .serverSideApply();
-            CrdEstablishedWaiter.awaitEstablished(client, object);
-        } catch (KubernetesClientException rejection) {
-            throw manifest.rejected(rejection);
-        }
+        manifest.apply(client, AppliedObjectRef.namespace(object), FIELD_MANAGER);
     }
 
     /**

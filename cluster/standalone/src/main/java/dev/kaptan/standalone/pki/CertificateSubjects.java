@@ -2,6 +2,8 @@ package dev.kaptan.standalone.pki;
 
 import dev.kaptan.cluster.pki.CertificateProfile;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,19 +16,23 @@ import java.util.Set;
  * @param hosts the hostnames and addresses of the servers
  * @param serviceAddress the first IP of the Service CIDR, at which Pods reach the API
  * @param nodes the nodes with an agent on this host
+ * @param context the name of the administrator's context; null to derive it from the cluster's
  */
 public record CertificateSubjects(
         String server,
         String internalServer,
         List<String> hosts,
         String serviceAddress,
-        List<Node> nodes) {
+        List<Node> nodes,
+        @Nullable String context) {
 
     /**
      * The kubeconfig file name for the node networking components, which read the Pods of all
      * nodes.
      */
     public static final String NETWORK = "network.conf";
+
+    static final String ADMINISTRATOR = "kubeconfig";
 
     static final CertificateProfile KUBELET_CLIENT =
             CertificateProfile.component("kube-apiserver-kubelet-client");
@@ -38,6 +44,15 @@ public record CertificateSubjects(
     public CertificateSubjects {
         hosts = List.copyOf(hosts);
         nodes = List.copyOf(nodes);
+    }
+
+    public CertificateSubjects(
+            String server,
+            String internalServer,
+            List<String> hosts,
+            String serviceAddress,
+            List<Node> nodes) {
+        this(server, internalServer, hosts, serviceAddress, nodes, null);
     }
 
     /**
@@ -58,7 +73,7 @@ public record CertificateSubjects(
         var all = new ArrayList<Client>();
         all.add(
                 new Client(
-                        "kubeconfig",
+                        ADMINISTRATOR,
                         server,
                         CertificateProfile.client("kubernetes-admin", "system:masters")));
         all.add(

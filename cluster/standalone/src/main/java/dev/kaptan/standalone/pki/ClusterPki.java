@@ -8,6 +8,8 @@ import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +64,7 @@ public final class ClusterPki {
             }
         }
         for (var client : subjects.clients()) {
-            addKubeconfig(client, files);
+            addKubeconfig(client, subjects.context(), files);
         }
         DurableFiles.writeAll(files);
     }
@@ -147,18 +149,23 @@ public final class ClusterPki {
         return text == null ? Files.readString(file) : text;
     }
 
-    private void addKubeconfig(CertificateSubjects.Client client, Map<Path, String> files)
+    private void addKubeconfig(
+            CertificateSubjects.Client client, @Nullable String context, Map<Path, String> files)
             throws IOException {
         var target = kubeconfig(client.file());
         var name = name(client);
         // Include the cluster's name, so that the kubeconfigs of several clusters can be merged.
-        var named = ClusterMetadata.read(directory).name();
+        var cluster = ClusterMetadata.read(directory).name();
+        var named =
+                context != null && client.file().equals(CertificateSubjects.ADMINISTRATOR)
+                        ? context
+                        : cluster == null ? null : "kaptan-" + cluster;
         var text =
                 new Kubeconfig(
-                                named == null ? "kaptan" : "kaptan-" + named,
+                                named == null ? "kaptan" : named,
                                 client.server(),
                                 PemEncoder.of(PemFiles.readCertificate(file(CLUSTER + ".crt"))),
-                                named == null ? client.profile().commonName() : "kaptan-" + named,
+                                named == null ? client.profile().commonName() : named,
                                 content(file(name + ".crt"), files),
                                 content(file(name + ".key"), files))
                         .render();

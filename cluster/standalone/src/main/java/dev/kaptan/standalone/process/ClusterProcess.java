@@ -10,6 +10,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.control.ControlServer;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
@@ -444,14 +445,21 @@ public final class ClusterProcess {
     }
 
     static CertificateSubjects subjects(ClusterOptions options) {
+        var config = options.features().config();
         return new CertificateSubjects(
                 options.server(),
                 options.internalServer(),
-                Stream.of(ClusterOptions.LOOPBACK, "localhost", options.apiEndpoint())
+                Stream.concat(
+                                Stream.of(
+                                        ClusterOptions.LOOPBACK,
+                                        "localhost",
+                                        options.apiEndpoint()),
+                                config.list(ClusterSetting.TLS_SAN).stream())
                         .distinct()
                         .toList(),
                 options.services().apiIp(),
-                nodes(options));
+                nodes(options),
+                config.get(ClusterSetting.CONTEXT));
     }
 
     private static List<CertificateSubjects.Node> nodes(ClusterOptions options) {

@@ -4,6 +4,7 @@ import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.EngineSupervisor;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.RegistriesFile;
 import dev.kaptan.standalone.engine.NodeEngine;
@@ -36,14 +37,18 @@ public final class ContainerEngineStarter implements AutoCloseable {
     /** Starts the engine in the background; blocks only to download missing network tools. */
     static ContainerEngineStarter of(ClusterOptions options)
             throws IOException, InterruptedException {
-        return of(options.dataDirectory(), options.engine(), options.nodeNames());
+        return of(
+                options.dataDirectory(),
+                options.engine(),
+                options.nodeNames(),
+                options.features().config());
     }
 
     /** Starts the engine in the background; blocks only to download missing network tools. */
     public static ContainerEngineStarter of(
-            Path dataDirectory, NodeEngine engine, List<String> nodes)
+            Path dataDirectory, NodeEngine engine, List<String> nodes, ClusterConfig config)
             throws IOException, InterruptedException {
-        var supervisor = startSupervisor(dataDirectory, engine, nodes);
+        var supervisor = startSupervisor(dataDirectory, engine, nodes, config);
         try {
             return new ContainerEngineStarter(
                     supervisor, PackageUpdateChecker.start(dataDirectory, engine));
@@ -56,7 +61,8 @@ public final class ContainerEngineStarter implements AutoCloseable {
     }
 
     private static @Nullable EngineSupervisor startSupervisor(
-            Path dataDirectory, NodeEngine engine, List<String> nodes) throws IOException {
+            Path dataDirectory, NodeEngine engine, List<String> nodes, ClusterConfig config)
+            throws IOException {
         var registries = new RegistriesFile(dataDirectory);
         return switch (engine) {
             case NodeEngine.Simulated _ -> null;
@@ -76,7 +82,7 @@ public final class ContainerEngineStarter implements AutoCloseable {
                 var own =
                         new EmbeddedEngine(
                                 EngineSettings.of(directory, nodes)
-                                        .withRegistries(registries.read()));
+                                        .withRegistries(registries.readWithMirrors(config)));
                 var progress = new StartupProgressReporter(dataDirectory);
                 yield EngineSupervisor.start(own, progress::report);
             }

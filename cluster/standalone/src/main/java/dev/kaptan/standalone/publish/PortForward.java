@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.publish;
 
 /**
- * A port on the host's loopback that leads to a port of a Service.
+ * A port of the host that leads to a port of a Service, or of a node.
  *
  * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}
  */
@@ -17,6 +17,13 @@ record PortForward(
     /** Returns the same forward at another address of the host. */
     PortForward at(String address) {
         return new PortForward(protocol, address, hostPort, clusterIp, servicePort);
+    }
+
+    /** Returns whether another forward takes this one's port of the host. */
+    boolean isHiddenBy(PortForward other) {
+        return other.at(other.hostAddress.equals("0.0.0.0") ? hostAddress : other.hostAddress)
+                .listener()
+                .equals(listener());
     }
 
     /** Returns what two forwards cannot share, such as {@code 80/TCP} on localhost. */

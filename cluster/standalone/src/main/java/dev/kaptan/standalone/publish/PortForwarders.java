@@ -15,7 +15,7 @@ interface PortForwarders extends AutoCloseable {
 
     void remove(String id) throws IOException;
 
-    /** Leaves the ports open. */
+    /** Leaves the ports open that another process holds. */
     @Override
     void close();
 }

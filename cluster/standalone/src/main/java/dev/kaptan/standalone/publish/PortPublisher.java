@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PortStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -33,6 +34,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -43,8 +46,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps the host's ports in sync with the Services of type LoadBalancer and NodePort. Like the
@@ -52,6 +57,7 @@ import java.util.stream.Collectors;
  */
 public final class PortPublisher implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PortPublisher.class);
     private static final String COMPONENT = "port-publisher";
     private static final String ALL = "services";
     private static final String NOT_PUBLISHED = "PortNotPublished";
@@ -62,7 +68,12 @@ public final class PortPublisher implements AutoCloseable {
     private final KubernetesClient client;
     private final PortForwarders forwarders;
     private final PortPlanner planner;
-    private final IpPrefix ownRange;
+    private final MappedPorts mapped;
+
+    /** Null if the host reaches the Services by itself, so that only the mappings are published. */
+    private final @Nullable IpPrefix ownRange;
+
+    private final @Nullable Informer<Pod> pods;
     private final ObjectIsolation<HasMetadata> isolation;
     private final EventRecorder events;
     private final SharedInformers informers;
@@ -76,24 +87,39 @@ public final class PortPublisher implements AutoCloseable {
     }
 
     /**
-     * Starts publishing, if {@link #isNeeded}.
+     * Starts publishing the options' port mappings, and the Services if {@link #isNeeded}.
      *
      * @param client closed with the publisher
      */
-    public static PortPublisher start(KubernetesClient client, ClusterOptions options) {
+    public static PortPublisher start(KubernetesClient client, ClusterOptions options)
+            throws IOException {
         boolean loadBalancers =
                 options.features().components().runs(BuiltInComponent.SERVICELB.key());
         var range = options.services().loadBalancerRange();
         var engine = NodeContainerEnvironment.publishingEngine();
         if (engine != null) {
-            return throughEngine(client, engine, loadBalancers, range);
+            return new PortPublisher(
+                    client,
+                    new EngineForwarders(engine),
+                    new PortPlanner(loadBalancers, port -> port, false),
+                    range,
+                    MappedPorts.of(options, port -> port, false));
+        }
+        if (!Rootless.isEntered()) {
+            return new PortPublisher(
+                    client,
+                    new RelayForwarders(),
+                    new PortPlanner(loadBalancers, port -> port, false),
+                    null,
+                    MappedPorts.of(options, port -> port, true));
         }
         var supervisor = new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()));
         return new PortPublisher(
                 client,
                 new SupervisorForwarders(supervisor),
                 new PortPlanner(loadBalancers, Rootless::publishedPort, true),
-                range);
+                range,
+                MappedPorts.of(options, Rootless::publishedPort, false));
     }
 
     /**
@@ -110,14 +136,17 @@ public final class PortPublisher implements AutoCloseable {
                 client,
                 new EngineForwarders(dockerHost),
                 new PortPlanner(loadBalancers, port -> port, false),
-                ownRange);
+                ownRange,
+                MappedPorts.NONE);
     }
 
     private PortPublisher(
             KubernetesClient client,
             PortForwarders forwarders,
             PortPlanner planner,
-            IpPrefix ownRange) {
+            @Nullable IpPrefix ownRange,
+            MappedPorts mapped) {
+        this.mapped = mapped;
         this.ownRange = ownRange;
         this.client = client;
         this.forwarders = forwarders;
@@ -132,6 +161,15 @@ public final class PortPublisher implements AutoCloseable {
         controller = controllers.controller(COMPONENT, 1, any -> sync());
         services = informers.of(Service.class);
         services.handle(InformerEventHandler.onAny(any -> controller.queue().add(ALL)));
+        pods = mapped.targets().isEmpty() ? null : informers.of(Pod.class);
+        if (pods != null) {
+            pods.handle(
+                    InformerEventHandler.onAny(pod -> {
+                        if (mapped.concerns(pod)) {
+                            controller.queue().add(ALL);
+                        }
+                    }));
+        }
         informers.start();
         controller.start();
     }
@@ -140,10 +178,16 @@ public final class PortPublisher implements AutoCloseable {
         if (!services.synced()) {
             return ReconcileResult.retry();
         }
-        var all = services.store().list();
+        var fixed =
+                mapped.forwards(
+                        services.store().list(),
+                        pods == null ? List.of() : pods.store().list(),
+                        planner.loadBalancers());
+        var range = ownRange;
+        var all = range == null ? List.<Service>of() : services.store().list();
         var published = new HashSet<PortForward>();
         try {
-            publish(all, published);
+            publish(all, fixed, published);
         } catch (ContainerRuntimeException | IOException e) {
             all.forEach(service ->
                     planner.forwardsOf(service).stream()
@@ -155,33 +199,59 @@ public final class PortPublisher implements AutoCloseable {
         for (var service : all) {
             written &=
                     Boolean.TRUE.equals(
-                            isolation.call(service, () -> writeStatus(service, published)));
+                            isolation.call(
+                                    service,
+                                    () ->
+                                            writeStatus(
+                                                    service,
+                                                    published,
+                                                    Objects.requireNonNull(range))));
         }
         if (!isolation.endSync() || !written) {
             return ReconcileResult.retry();
         }
-        boolean unused = all.stream().allMatch(service -> planner.forwardsOf(service).isEmpty());
+        boolean unused =
+                fixed.isEmpty()
+                        && all.stream().allMatch(service -> planner.forwardsOf(service).isEmpty());
         return unused ? ReconcileResult.done() : ReconcileResult.requeueAfter(RESYNC);
     }
 
-    private void publish(Collection<Service> all, Set<PortForward> published)
+    private void publish(
+            Collection<Service> all, List<PortForward> fixed, Set<PortForward> published)
             throws IOException, InterruptedException {
         var running = forwarders.running();
         var claims = planner.plan(all, running.keySet());
         var granted =
-                claims.stream()
-                        .filter(claim -> claim.refusal() == null)
-                        .map(claim -> claim.forward().key())
+                Stream.concat(
+                                fixed.stream(),
+                                claims.stream()
+                                        .filter(claim -> claim.refusal() == null)
+                                        .map(PortPlanner.Claim::forward)
+                                        .filter(forward ->
+                                                fixed.stream().noneMatch(forward::isHiddenBy)))
+                        .map(PortForward::key)
                         .collect(Collectors.toSet());
         for (var each : running.entrySet()) {
             if (!granted.contains(each.getKey())) {
                 forwarders.remove(each.getValue());
             }
         }
+        for (var forward : fixed) {
+            var problem = running.containsKey(forward.key()) ? null : forwarders.start(forward);
+            if (problem != null) {
+                LOG.warn("Port {} of --publish is not open: {}", forward.listener(), problem);
+            }
+        }
         var problems = new LinkedHashMap<PortPlanner.Claim, String>();
         for (var claim : claims) {
             var problem = claim.refusal();
-            if (problem == null && !running.containsKey(claim.forward().key())) {
+            var mapping = fixed.stream().filter(claim.forward()::isHiddenBy).findFirst();
+            if (problem == null && mapping.isPresent()) {
+                problem =
+                        mapping.get().at(claim.forward().hostAddress()).equals(claim.forward())
+                                ? null
+                                : "--publish uses it";
+            } else if (problem == null && !running.containsKey(claim.forward().key())) {
                 problem = start(claim);
             }
             if (problem == null) {
@@ -238,11 +308,10 @@ public final class PortPublisher implements AutoCloseable {
     }
 
     /** Returns whether the status is now correct. */
-    private boolean writeStatus(Service service, Set<PortForward> published) {
+    private boolean writeStatus(Service service, Set<PortForward> published, IpPrefix range) {
         var status = new ServiceStatusBuilder(service.getStatus());
         boolean lacksAllPorts = false;
-        if (planner.isLoadBalancerOf(service)
-                && PortPlanner.hasAddressOfAnother(service, ownRange)) {
+        if (planner.isLoadBalancerOf(service) && PortPlanner.hasAddressOfAnother(service, range)) {
             events.warning(
                     service,
                     "OtherLoadBalancer",

@@ -47,6 +47,9 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
             EnumSet.of(
                     ClusterSetting.KUBERNETES_VERSION,
                     ClusterSetting.DISABLE,
+                    ClusterSetting.NODE_NAMES,
+                    ClusterSetting.NODE_LABEL,
+                    ClusterSetting.NODE_TAINT,
                     ClusterSetting.MEMORY,
                     ClusterSetting.LOGGING_FORMAT);
 
@@ -55,6 +58,11 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
                     ClusterSetting.PLUGINS,
                     ClusterSetting.MANIFESTS,
                     ClusterSetting.MOUNT,
+                    ClusterSetting.NODE_MOUNT,
+                    ClusterSetting.PUBLISH,
+                    ClusterSetting.LOCAL_REGISTRY,
+                    ClusterSetting.REGISTRY_MIRROR,
+                    ClusterSetting.SET,
                     ClusterSetting.ALLOW_EXTERNAL_TRAFFIC);
 
     /**

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.snapshot;
 
+import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.StoredValueCipher;
@@ -127,6 +128,10 @@ public record SnapshotExporter(
                 // A value that kube-apiserver wrote as protobuf stays as it is.
                 if (plain.length > 0 && plain[0] == '{') {
                     var object = Json.parseObject(plain);
+                    if (Json.text(object, "metadata", "annotations", PodAccessors.CONFIG_SOURCE)
+                            .equals(PodAccessors.PROCESS_SOURCE)) {
+                        continue;
+                    }
                     detach(key, object);
                     object.findValues("image").stream()
                             .filter(JsonNode::isString)

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.config.StoreTopology;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -150,11 +152,14 @@ public record SnapshotRestorer(Path dataDirectory) {
      */
     public void requireSameNodes(SnapshotManifest saved) throws IOException {
         var own = new SnapshotWriter(dataDirectory).describe();
-        if (ControlPlaneConfig.read(dataDirectory) == null
-                && !Objects.equals(own.nodeName(), saved.nodeName())) {
+        int common = Math.min(own.nodes(), saved.nodes());
+        var ownNames = own.nodeNames().subList(0, common);
+        var savedNames = saved.nodeNames().subList(0, common);
+        int first = Arrays.mismatch(ownNames.toArray(), savedNames.toArray());
+        if (ControlPlaneConfig.read(dataDirectory) == null && first >= 0) {
             throw new IllegalArgumentException(
                     "the saved cluster has the node %s, and this one has %s: restore it into a new data directory"
-                            .formatted(saved.nodeNames().getFirst(), own.nodeNames().getFirst()));
+                            .formatted(savedNames.get(first), ownNames.get(first)));
         }
     }
 
@@ -163,7 +168,13 @@ public record SnapshotRestorer(Path dataDirectory) {
         var own = new SnapshotWriter(dataDirectory).describe();
         if (own.nodeName() == null && saved.nodes() > own.nodes()) {
             var file = new ConfigFile(dataDirectory);
-            file.write(file.read().with(ClusterSetting.NODES, saved.nodes()));
+            var names =
+                    saved.options()
+                            .getOrDefault(ClusterSetting.NODE_NAMES.key(), ClusterConfig.NONE);
+            file.write(
+                    file.read()
+                            .with(ClusterSetting.NODES, saved.nodes())
+                            .with(ClusterSetting.NODE_NAMES, names));
         }
     }
 }

@@ -151,6 +151,8 @@ public record SnapshotWriter(Path dataDirectory) {
         var network = services.saved();
         var options = new HashMap<String, String>();
         config.values().forEach((setting, value) -> options.put(setting.key(), value));
+        // A property may be a credential, and no restore takes it.
+        options.replace(ClusterSetting.SET.key(), "");
         var engine = EngineSelector.directory(dataDirectory);
         boolean embedded = EmbeddedEngine.isSetUp(engine);
         if (embedded || metadata.isSimulated()) {

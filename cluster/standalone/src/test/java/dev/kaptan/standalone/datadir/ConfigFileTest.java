@@ -29,7 +29,15 @@ class ConfigFileTest {
             flags.put(
                     setting,
                     switch (setting) {
-                        case PORT, STATE_PORT, STATE_MEMBERS, NODES -> "3";
+                        case PORT, STATE_PORT, STATE_MEMBERS, NODES, LOCAL_REGISTRY -> "3";
+                        case NODE_NAMES -> "a,b";
+                        case NODE_LABEL -> "a=b@c\nd=";
+                        case NODE_TAINT -> "a:NoSchedule";
+                        case NODE_MOUNT -> "/a b:/c:ro@d";
+                        case PUBLISH -> "10:22\n0.0.0.0:1:2/udp";
+                        case REGISTRY_MIRROR -> "*=http://a:1";
+                        case CONTEXT, TLS_SAN -> "a";
+                        case SET -> "kaptan.a=b, #c";
                         case ALLOW_EXTERNAL_TRAFFIC -> "true";
                         case MEMORY -> "2Gi";
                         case POD_CIDR, SERVICE_CIDR -> "10.8.0.0/16";

@@ -25,6 +25,7 @@ import dev.kaptan.agent.volume.VolumeBackends;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.LocalPodHost;
 import dev.kaptan.agent.worker.PodHost;
+import dev.kaptan.helpers.NodeMount;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -151,7 +152,8 @@ final class PodHostParts {
                     data,
                     engine == null
                             ? Map.of()
-                            : EmbeddedEngine.cniDirectories(engine, properties.nodeName()));
+                            : EmbeddedEngine.cniDirectories(engine, properties.nodeName()),
+                    properties.mounts().stream().map(each -> NodeMount.parse(each, data)).toList());
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "set kaptan.agent.data-dir to a writable directory, not " + data, e);

@@ -88,9 +88,23 @@ public final class ImagePuller {
         try {
             return pull(pod, name, events);
         } catch (ImagePullException failure) {
-            throw note.isEmpty()
+            var suffix = policy.equals("Always") ? adviceIfPresent(pod, name) : note;
+            throw suffix.isEmpty()
                     ? failure
-                    : ImagePullException.of(failure.reason(), failure.getMessage() + note);
+                    : ImagePullException.of(failure.reason(), failure.getMessage() + suffix);
+        }
+    }
+
+    /** Says nothing about an image that the Pod may not use. */
+    private String adviceIfPresent(Pod pod, ImageName name) {
+        try {
+            var present = runtime.image(name.text());
+            return present != null && records.allows(present, () -> secrets.credentials(pod, name))
+                    ? "; the image is on the node, but imagePullPolicy is Always, the default for"
+                            + " the tag latest: set it to IfNotPresent"
+                    : "";
+        } catch (ContainerRuntimeException engineUnavailable) {
+            return "";
         }
     }
 

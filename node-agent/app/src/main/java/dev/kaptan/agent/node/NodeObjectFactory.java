@@ -131,14 +131,15 @@ final class NodeObjectFactory {
     }
 
     /**
-     * Returns this node's resources: the host's, divided evenly among the nodes that share it.
+     * Returns this node's resources: the host's, divided evenly among the nodes that share it. Each
+     * offers all cores, as in kind.
      *
      * @param memory this node's bytes of memory
      */
     private Map<String, Quantity> resources(ObservedNode observed, int nodeCount, long memory) {
         var resources = new LinkedHashMap<String, Quantity>();
         var runtime = observed.runtime();
-        resources.put("cpu", cpus(runtime == null ? 0 : runtime.cpus(), nodeCount));
+        resources.put("cpu", quantity(runtime == null ? 0 : runtime.cpus(), ""));
         resources.put("ephemeral-storage", quantity(observed.diskBytes() / nodeCount / 1024, "Ki"));
         observed.hugePages()
                 .forEach((name, bytes) -> resources.put(name, pages(name, bytes, nodeCount)));
@@ -150,12 +151,6 @@ final class NodeObjectFactory {
 
     private static long memory(ObservedNode observed) {
         return observed.runtime() == null ? 0 : observed.runtime().memoryBytes();
-    }
-
-    private static Quantity cpus(long cpus, int nodeCount) {
-        return cpus % nodeCount == 0
-                ? quantity(cpus / nodeCount, "")
-                : quantity(cpus * 1000 / nodeCount, "m");
     }
 
     /** Returns this node's share of a huge page resource, rounded down to whole pages. */

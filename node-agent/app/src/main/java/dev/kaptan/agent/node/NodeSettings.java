@@ -12,7 +12,7 @@ import java.util.Map;
  * @param kubeletPort the port of the agent's API
  * @param labels labels in addition to the well-known ones
  * @param maxPods the maximum number of Pods
- * @param nodesOnEngine the number of nodes among which the host's resources are divided
+ * @param nodesOnEngine the number of nodes among which the host's memory and disk are divided
  */
 public record NodeSettings(
         String name,

@@ -37,6 +37,9 @@ public final class PodAccessors {
     /** Annotation of a mirror Pod, which holds the UID of its static Pod. */
     public static final String CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
+    /** The {@link #CONFIG_SOURCE} of a mirror Pod that shows a part of Kaptan's own process. */
+    public static final String PROCESS_SOURCE = "kaptan";
+
     private PodAccessors() {}
 
     /**

@@ -81,7 +81,7 @@ public final class MirrorPodSyncer {
         for (var object : apiPods) {
             boolean deleted = object.getMetadata().getDeletionTimestamp() != null;
             if (StaticPodSource.mirroredUid(object) != null
-                    && (deleted || pods.of(object) == null)) {
+                    && (deleted || (pods.of(object) == null && !isOfProcess(object)))) {
                 writeWithBackoff(object, api::delete);
             }
         }
@@ -108,7 +108,7 @@ public final class MirrorPodSyncer {
     }
 
     /** Builds the mirror Pod, without a UID and owned by the Node. */
-    static Pod buildMirrorPod(Pod pod, Node owner) {
+    public static Pod buildMirrorPod(Pod pod, Node owner) {
         return new PodBuilder(pod)
                 .editMetadata()
                 .withUid(null)
@@ -125,5 +125,12 @@ public final class MirrorPodSyncer {
                                 .build())
                 .endMetadata()
                 .build();
+    }
+
+    /** Returns whether a mirror Pod shows a part of Kaptan's process, and so has no manifest. */
+    public static boolean isOfProcess(Pod mirror) {
+        return StaticPodSource.mirroredUid(mirror) != null
+                && PodAccessors.PROCESS_SOURCE.equals(
+                        mirror.getMetadata().getAnnotations().get(PodAccessors.CONFIG_SOURCE));
     }
 }

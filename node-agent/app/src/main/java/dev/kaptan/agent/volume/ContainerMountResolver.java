@@ -109,8 +109,8 @@ public final class ContainerMountResolver {
             Map<String, String> env,
             Path target) {
         var volume = volume(pod, mount.getName());
-        boolean readOnly = volumes.readOnly(volume);
         var path = volumes.path(pod, volume);
+        boolean readOnly = volumes.readOnly(volume) || directories.mounts().isReadOnly(path);
         var subPath = subPath(mount, env);
         if (!subPath.isEmpty()) {
             path = mountSubPath(container, volume, path, subPath, target);

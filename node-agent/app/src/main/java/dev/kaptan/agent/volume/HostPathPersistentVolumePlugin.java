@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Handles {@code hostPath} PersistentVolumes. */
-final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
+record HostPathPersistentVolumePlugin(NodeMounts mounts) implements PersistentVolumePlugin {
 
     @Override
     public boolean handles(PersistentVolumeSpec spec) {
@@ -18,7 +18,7 @@ final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var source = claimed.spec().getHostPath();
-        var path = Path.of(source.getPath());
+        var path = mounts.toHostPath(Path.of(source.getPath()));
         HostPathTypeChecker.requireOnHost(path);
         return HostPathTypeChecker.prepare(path, source.getType(), claimed.remount());
     }

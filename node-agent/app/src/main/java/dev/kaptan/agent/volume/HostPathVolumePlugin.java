@@ -18,8 +18,10 @@ final class HostPathVolumePlugin implements VolumePlugin {
     private final KubeletDirectory kubelet;
 
     private final HostPathRedirects redirects;
+    private final NodeMounts mounts;
 
-    HostPathVolumePlugin(KubeletDirectory kubelet, HostPathRedirects redirects) {
+    HostPathVolumePlugin(KubeletDirectory kubelet, HostPathRedirects redirects, NodeMounts mounts) {
+        this.mounts = mounts;
         this.redirects = redirects;
         this.kubelet = kubelet;
     }
@@ -74,6 +76,8 @@ final class HostPathVolumePlugin implements VolumePlugin {
 
     @Override
     public Path path(Pod pod, Volume volume) {
-        return redirects.toHostPath(kubelet.toHostPath(Path.of(volume.getHostPath().getPath())));
+        var named = Path.of(volume.getHostPath().getPath());
+        var redirected = redirects.toHostPath(kubelet.toHostPath(named));
+        return redirected.equals(named) ? mounts.toHostPath(named) : redirected;
     }
 }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * Handles {@code local} PersistentVolumes: a directory on this node, as used by the {@code
  * standard} StorageClass, or a block device.
  */
-final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
+record LocalPersistentVolumePlugin(NodeMounts mounts) implements PersistentVolumePlugin {
 
     @Override
     public boolean handles(PersistentVolumeSpec spec) {
@@ -27,7 +27,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
 
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
-        var path = Path.of(claimed.spec().getLocal().getPath());
+        var path = mounts.toHostPath(Path.of(claimed.spec().getLocal().getPath()));
         HostPathTypeChecker.requireOnHost(path);
         if (!Files.exists(path)) {
             throw VolumeException.of(
@@ -42,7 +42,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
             return path;
         }
         var group = FsGroupOwnershipChanger.of(claimed.pod());
-        if (group != null && !claimed.readOnly()) {
+        if (group != null && !claimed.readOnly() && !mounts.isReadOnly(path)) {
             group.apply(path);
         }
         return path;

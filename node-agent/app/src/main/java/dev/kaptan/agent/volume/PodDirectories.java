@@ -1,9 +1,11 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.hostpath.HostPathRedirects;
+import dev.kaptan.helpers.NodeMount;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -15,19 +17,25 @@ public final class PodDirectories {
 
     private final Path pods;
     private final HostPathRedirects redirects;
+    private final NodeMounts mounts;
 
     public PodDirectories(Path dataDir) {
-        this(dataDir, Map.of());
+        this(dataDir, Map.of(), List.of());
     }
 
     /**
      * @param engineDirectories the engine's directories, by the paths under which Pods mount them
      */
-    public PodDirectories(Path dataDir, Map<Path, Path> engineDirectories) {
+    public PodDirectories(Path dataDir, Map<Path, Path> engineDirectories, List<NodeMount> mounts) {
+        this.mounts = new NodeMounts(mounts, dataDir.toAbsolutePath());
         this.pods = dataDir.toAbsolutePath().resolve("pods");
         var redirected = new HashMap<>(engineDirectories);
         redirected.putAll(NodeLogDirectory.of(dataDir.toAbsolutePath()).byStandardPath());
         this.redirects = new HostPathRedirects(redirected);
+    }
+
+    NodeMounts mounts() {
+        return mounts;
     }
 
     HostPathRedirects redirects() {

@@ -45,8 +45,8 @@ final class PvcVolumePlugin implements VolumePlugin {
                 List.of(
                         new CsiPersistentVolumePlugin(drivers),
                         new NfsPersistentVolumePlugin(directories),
-                        new LocalPersistentVolumePlugin(),
-                        new HostPathPersistentVolumePlugin());
+                        new LocalPersistentVolumePlugin(directories.mounts()),
+                        new HostPathPersistentVolumePlugin(directories.mounts()));
     }
 
     @Override

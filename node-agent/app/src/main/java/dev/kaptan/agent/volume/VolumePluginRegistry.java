@@ -16,7 +16,9 @@ final class VolumePluginRegistry {
                 List.of(
                         new EmptyDirVolumePlugin(directories),
                         new HostPathVolumePlugin(
-                                backends.drivers().directory(), directories.redirects()),
+                                backends.drivers().directory(),
+                                directories.redirects(),
+                                directories.mounts()),
                         new ConfigMapVolumePlugin(directories),
                         new SecretVolumePlugin(directories),
                         new DownwardApiVolumePlugin(directories, fields),

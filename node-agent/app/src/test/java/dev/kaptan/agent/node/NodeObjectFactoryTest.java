@@ -146,7 +146,7 @@ class NodeObjectFactoryTest {
     void nodesOnOneHostTogetherAllocateNoMoreThanItHas() {
         var status = status(3);
         assertThat(status.getCapacity().get("cpu")).hasToString("4");
-        assertThat(status.getAllocatable().get("cpu")).hasToString("1333m");
+        assertThat(status.getAllocatable().get("cpu")).hasToString("4");
         assertThat(status.getAllocatable().get("memory")).hasToString("1048576Ki");
         assertThat(status.getAllocatable().get("pods")).hasToString("110");
     }

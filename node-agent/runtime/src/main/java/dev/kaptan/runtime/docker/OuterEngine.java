@@ -154,6 +154,11 @@ public final class OuterEngine implements AutoCloseable {
         new DockerImagePuller(engine).run(reference, null);
     }
 
+    /** Loads an uncompressed archive of {@code docker save}. */
+    public void load(InputStream archive) {
+        call(docker -> docker.loadImageCmd(archive).exec());
+    }
+
     /** Streams an image in the format of {@code docker save}. */
     public EngineStream save(String reference) {
         var target = "/images/get?names=" + encode(ImageReference.withTag(reference));

@@ -17,13 +17,13 @@ import java.util.List;
  * @param manifest {@code manifest.json}, of Docker's format
  * @param index {@code index.json}, of an OCI image layout
  */
-record ImageArchive(JsonNode manifest, JsonNode index) {
+public record ImageArchive(JsonNode manifest, JsonNode index) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_JSON_BYTES = 16 << 20;
 
     /** Reads an uncompressed archive up to its last entry. */
-    static ImageArchive read(InputStream archive) throws IOException {
+    public static ImageArchive read(InputStream archive) throws IOException {
         JsonNode manifest = MissingNode.getInstance();
         JsonNode index = MissingNode.getInstance();
         var entries = new TarReader(archive);
@@ -55,7 +55,7 @@ record ImageArchive(JsonNode manifest, JsonNode index) {
     }
 
     /** Returns the names that containerd gives the images. It prefers the index. */
-    List<String> names() {
+    public List<String> names() {
         return (index.isMissingNode()
                         ? manifest.valueStream()
                                 .flatMap(image -> image.path("RepoTags").valueStream())

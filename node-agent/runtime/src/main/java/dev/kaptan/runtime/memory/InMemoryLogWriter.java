@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
-/** Writes the log of a simulated container to one reader. */
-final class InMemoryLogWriter {
+/** Writes a log that is kept in memory to one reader. */
+public final class InMemoryLogWriter {
 
     /** A log line and the time at which the container printed it. */
-    record Line(Instant time, String text) {}
+    public record Line(Instant time, String text) {}
 
     private final LogOptions options;
     private final LogSink sink;
@@ -25,7 +25,7 @@ final class InMemoryLogWriter {
     /**
      * @param existingLines the length of the log, from which {@code tailLines} counts back
      */
-    InMemoryLogWriter(LogOptions options, LogSink sink, int existingLines) {
+    public InMemoryLogWriter(LogOptions options, LogSink sink, int existingLines) {
         this.options = options;
         this.sink = sink;
         remainingBytes = requireNonNullElse(options.limitBytes(), Long.MAX_VALUE);
@@ -39,15 +39,24 @@ final class InMemoryLogWriter {
 
     /** Writes the lines that are new since the last call; returns false at the byte limit. */
     boolean write(List<Line> log) throws IOException {
+        return write(0, log);
+    }
+
+    /**
+     * Like the other method, for a log that has lost its first lines.
+     *
+     * @param dropped how many it has lost
+     */
+    public boolean write(int dropped, List<Line> log) throws IOException {
         var text = new StringBuilder();
-        for (var line : log.subList(position, log.size())) {
+        for (var line : log.subList(Math.max(0, position - dropped), log.size())) {
             if (options.since() == null || !line.time().isBefore(options.since())) {
                 text.append(options.timestamps() ? line.time() + " " : "")
                         .append(line.text())
                         .append('\n');
             }
         }
-        position = log.size();
+        position = dropped + log.size();
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
         int length = (int) Math.min(bytes.length, remainingBytes);
         if (length > 0) {

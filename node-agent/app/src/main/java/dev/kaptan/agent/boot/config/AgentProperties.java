@@ -31,16 +31,19 @@ import java.util.Map;
  * @param simulated whether containers are simulated: Pods become ready, but nothing is executed;
  *     overrides all engine settings
  * @param listen host and port of the kubelet API
- * @param allowedClients common names of the client certificates that may use the API
+ * @param allowedClients common names of the client certificates that may use the API without a
+ *     check by RBAC
  * @param network name of the bridge shared by the Pods of all nodes on this engine
  * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet; or one of each IP
  *     family, with a comma between them
  * @param builtInCni false to leave the Pod network of the embedded engine, and NetworkPolicies, to
  *     an add-on
  * @param nodeLabels labels in addition to the well-known ones
+ * @param mounts paths of the host that hostPath and local volumes find under another one, each
+ *     {@code HOST_PATH:NODE_PATH[:ro]}
  * @param maxPods maximum number of Pods on the node
- * @param nodesOnEngine number of nodes that share the engine; the host's resources are divided
- *     evenly among them
+ * @param nodesOnEngine number of nodes that share the engine; the host's memory and disk are
+ *     divided evenly among them
  * @param containerLogMaxSize size at which a container log is rotated, in Docker's notation, such
  *     as {@code 10m}
  * @param containerLogMaxFiles number of log files kept per container
@@ -82,6 +85,7 @@ public record AgentProperties(
         @DefaultValue("10.244.0.0/16") String clusterCidr,
         @DefaultValue("true") boolean builtInCni,
         @DefaultValue Map<String, String> nodeLabels,
+        @DefaultValue List<String> mounts,
         @DefaultValue("110") int maxPods,
         @DefaultValue("1") int nodesOnEngine,
         @DefaultValue("10m") String containerLogMaxSize,
@@ -153,6 +157,7 @@ public record AgentProperties(
         dataDir = dataDir.toAbsolutePath().normalize();
         allowedClients = List.copyOf(allowedClients);
         nodeLabels = Map.copyOf(nodeLabels);
+        mounts = List.copyOf(mounts);
         clusterDns = List.copyOf(clusterDns);
         allowedUnsafeSysctls = List.copyOf(allowedUnsafeSysctls);
         require(

@@ -1,0 +1,212 @@
+package dev.kaptan.cli.clusterfile;
+
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.cli.envtest.ApiSelectionFlags;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Translates the flags of Kubernetes' components, which kind and k3d pass on. */
+record ComponentFlags(OptionsBuilder options) {
+    private static final String NO_EQUIVALENT = "is not supported: Kaptan has no such setting";
+    private static final String NO_EFFECT = "has no effect: Kaptan's components are one process";
+
+    private static final Map<String, String> API_SERVER =
+            table(
+                    "kaptan.gateway.",
+                    """
+                    enable-admission-plugins=enabled-admission-plugins disable-admission-plugins=disabled-admission-plugins
+                    service-account-issuer=service-account.issuer anonymous-auth=anonymous
+                    oidc-issuer-url=oidc.issuer-url oidc-client-id=oidc.client-id oidc-ca-file=oidc.ca-file
+                    oidc-username-claim=oidc.username-claim oidc-username-prefix=oidc.username-prefix
+                    oidc-groups-claim=oidc.groups-claim oidc-groups-prefix=oidc.groups-prefix oidc-signing-algs=oidc.signing-algs
+                    audit-policy-file=audit.policy-file audit-webhook-config-file=audit.webhook.config-file
+                    audit-log-maxsize=audit.log-maxsize audit-log-maxbackup=audit.log-maxbackup
+                    authentication-config=authentication-config authorization-config=authorization-config
+                    authentication-token-webhook-config-file=authentication-token-webhook.config-file
+                    token-auth-file=token-file request-timeout=limits.request-timeout
+                    max-requests-inflight=limits.max-requests-inflight
+                    max-mutating-requests-inflight=limits.max-mutating-requests-inflight
+                    """);
+
+    private static final Map<String, String> CONTROLLERS =
+            table(
+                    "kaptan.controller.",
+                    """
+                    node-monitor-grace-period=node-monitor-grace-period node-eviction-rate=node-eviction-rate
+                    terminated-pod-gc-threshold=terminated-pod-threshold
+                    """);
+
+    private static final Map<String, String> KUBELET =
+            table(
+                    "kaptan.agent.",
+                    """
+                    max-pods=max-pods allowed-unsafe-sysctls=allowed-unsafe-sysctls seccomp-default=seccomp-default
+                    container-log-max-files=container-log-max-files sync-frequency=sync-frequency
+                    eviction-hard=node-pressure.eviction-hard eviction-soft=node-pressure.eviction-soft
+                    image-gc-high-threshold=node-pressure.image-gc-high-threshold-percent
+                    image-gc-low-threshold=node-pressure.image-gc-low-threshold-percent
+                    image-gc-high-threshold-percent=node-pressure.image-gc-high-threshold-percent
+                    image-gc-low-threshold-percent=node-pressure.image-gc-low-threshold-percent
+                    """);
+
+    /** Flags with the values that describe what Kaptan does anyway. */
+    private static final Pattern ALWAYS =
+            Pattern.compile(
+                    """
+                    authorization-mode=(Node,RBAC|RBAC,Node|Webhook) | authentication-token-webhook=true
+                    | allow-privileged=true | enable-aggregator-routing=true | enable-bootstrap-token-auth=true
+                    | service-node-port-range=30000-32767 | service-account-(signing-)?key-file=/etc/kubernetes/pki/sa\\.(key|pub)
+                    | (server-tls-bootstrap|rotate-(server-)?certificates)=true | cluster-domain=cluster\\.local
+                    | fail-swap-on=false | read-only-port=0
+                    """,
+                    Pattern.COMMENTS);
+
+    /** Flags that tune or expose the processes of Kubernetes, and change no response. */
+    private static final Pattern OF_PROCESSES =
+            Pattern.compile(
+                    """
+                    v | vmodule | profiling | bind-address | address | leader-elect.* | kube-api-(qps|burst)
+                    | listen-metrics-urls | metrics-bind-address | unsafe-no-fsync | conntrack.* | cgroup-(driver|root)
+                    | serialize-image-pulls | max-parallel-image-pulls | registry-(pull-)?(qps|burst) | audit-log-maxage
+                    | housekeeping-interval | etcd-expose-metrics | debug
+                    """,
+                    Pattern.COMMENTS);
+
+    /**
+     * Gates that graduated before the oldest release that Kaptan serves, or on by default since.
+     */
+    private static final Pattern GRADUATED =
+            Pattern.compile(
+                    """
+                    CronJobTimeZone | CSIMigration | EndpointSlice | EphemeralContainers | ExpandPersistentVolumes
+                    | GracefulNodeShutdown | GRPCContainerProbe | HPAContainerMetrics | IPv6DualStack
+                    | JobPodFailurePolicy | PodSecurity | RotateKubeletServerCertificate | ServerSideApply
+                    | ServiceAccountIssuerDiscovery | StartupProbe | StatefulSetAutoDeletePVC | StatefulSetStartOrdinal
+                    | StructuredAuth(entic|oriz)ationConfiguration | TopologyAwareHints | TTLAfterFinished
+                    | KubeletInUserNamespace
+                    """,
+                    Pattern.COMMENTS);
+
+    private static Map<String, String> table(String prefix, String entries) {
+        return Stream.of(entries.strip().split("\\s+"))
+                .map(entry -> entry.split("=", 2))
+                .collect(
+                        Collectors.toUnmodifiableMap(
+                                entry -> entry[0], entry -> prefix + entry[1]));
+    }
+
+    /**
+     * @param files returns the host's path of a file that the API server names, or null
+     */
+    void apiServer(
+            String flag, String value, Function<Path, @Nullable Path> files, FileField field) {
+        boolean isFile =
+                flag.endsWith("-file") || flag.endsWith("-config") || flag.equals("audit-log-path");
+        var file = isFile ? files.apply(Path.of(value)) : null;
+        if (flag.equals("runtime-config")) {
+            switches(value, (key, on) -> runtimeConfig(key, on, field));
+        } else if (flag.equals("audit-log-path")) {
+            if (file == null) {
+                field.note("is logs/audit.log in the data directory instead");
+            } else {
+                set("kaptan.gateway.audit.log-path", file.toString(), field);
+            }
+        } else if (isFile && file == null && API_SERVER.containsKey(flag)) {
+            field.refuse("names " + value + ", which is in no mount of the first node");
+        } else {
+            translate(API_SERVER, flag, file == null ? value : file.toString(), field);
+        }
+    }
+
+    void controllerManager(String flag, String value, FileField field) {
+        translate(CONTROLLERS, flag, value, field);
+    }
+
+    /** Takes a flag of the scheduler, etcd or kube-proxy. */
+    void other(String flag, String value, FileField field) {
+        translate(Map.of(), flag, value, field);
+    }
+
+    void kubelet(String flag, String value, String node, FileField field) {
+        var items = Stream.of(value.split(",")).map(String::strip).filter(item -> !item.isEmpty());
+        switch (flag) {
+            case "node-labels", "node-label" ->
+                    items.forEach(label ->
+                            options.add(
+                                    ClusterSetting.NODE_LABEL,
+                                    label.contains("=") ? label : label + "=",
+                                    node,
+                                    field));
+            case "register-with-taints", "node-taint" ->
+                    items.forEach(
+                            taint -> options.add(ClusterSetting.NODE_TAINT, taint, node, field));
+            default -> {
+                if (KUBELET.containsKey(flag)) {
+                    field.note("applies to all nodes");
+                }
+                translate(KUBELET, flag, value, field);
+            }
+        }
+    }
+
+    private void translate(
+            Map<String, String> properties, String flag, String value, FileField field) {
+        var property = properties.get(flag);
+        if (flag.equals("feature-gates")) {
+            switches(value, (gate, on) -> featureGate(gate, on, field));
+        } else if (property != null) {
+            set(property, value, field);
+        } else if (OF_PROCESSES.matcher(flag).matches()) {
+            field.note(NO_EFFECT);
+        } else if (!ALWAYS.matcher(flag + "=" + value).matches()) {
+            field.refuse((field.path().contains(flag) ? "" : "(" + flag + ") ") + NO_EQUIVALENT);
+        }
+    }
+
+    private void set(String property, String value, FileField field) {
+        options.add(ClusterSetting.SET, property + "=" + value, field);
+    }
+
+    private static void switches(String list, BiConsumer<String, Boolean> each) {
+        Stream.of(list.split(","))
+                .map(entry -> entry.strip().split("=", 2))
+                .filter(pair -> !pair[0].isEmpty())
+                .forEach(pair ->
+                        each.accept(pair[0], pair.length == 1 || Boolean.parseBoolean(pair[1])));
+    }
+
+    void featureGate(String gate, boolean on, FileField field) {
+        try {
+            if (!on || !GRADUATED.matcher(gate).matches()) {
+                ApiSelectionFlags.requireDefault(options.release(), gate, on);
+            }
+        } catch (IllegalArgumentException e) {
+            field.refuse("is not supported: " + e.getMessage());
+        }
+    }
+
+    void runtimeConfig(String key, boolean on, FileField field) {
+        boolean served =
+                key.matches("api/(ga|v1)")
+                        || (key.equals("api/all") && !on)
+                        || BuiltInKinds.kinds(options.release()).all().stream()
+                                .anyMatch(kind ->
+                                        key.equals(kind.apiVersion())
+                                                || key.equals(
+                                                        kind.apiVersion() + "/" + kind.plural()));
+        if (on != served) {
+            field.refuse(
+                    "is not supported: kaptan up serves the stable APIs of its release, and cannot turn %s %s"
+                            .formatted(key, on ? "on" : "off"));
+        }
+    }
+}

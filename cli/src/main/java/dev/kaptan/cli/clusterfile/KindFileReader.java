@@ -1,0 +1,174 @@
+package dev.kaptan.cli.clusterfile;
+
+import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.PortMapping;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.dataformat.toml.TomlMapper;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a file of kind's API {@code kind.x-k8s.io/v1alpha4}. */
+record KindFileReader(OptionsBuilder options) {
+    private static final String PATCHES = " kubeadmConfigPatches kubeadmConfigPatchesJSON6902";
+    private static final String CONTROL_PLANE = "control-plane";
+
+    /** These change where containerd keeps things, or turn on what Kaptan does anyway. */
+    private static final List<String> CONTAINERD_INTERNALS =
+            List.of(
+                    "version",
+                    "config_path",
+                    "snapshotter",
+                    "discard_unpacked_layers",
+                    "disable_snapshot_annotations",
+                    "enable_cdi",
+                    "max_concurrent_downloads",
+                    "sandbox_image",
+                    "SystemdCgroup",
+                    "debug");
+
+    void read(FileField file) {
+        file.keys(
+                "apiVersion kind name nodes networking featureGates runtimeConfig"
+                        + " containerdConfigPatches containerdConfigPatchesJSON6902"
+                        + PATCHES);
+        var name = options.name(file.get("name"), "kind");
+        options.add(ClusterSetting.CONTEXT, "kind-" + name, file.get("name"));
+        var nodes = nameNodes(name, file.get("nodes"));
+        nodes.values().forEach(node -> options.releaseOf(node.get("image")));
+        nodes.forEach(this::readNode);
+        boolean first = true;
+        for (var node : nodes.entrySet()) {
+            var patches = new KubeadmPatchReader(options, node.getKey(), first);
+            patches.read(file);
+            patches.read(node.getValue());
+            first = false;
+        }
+        readNetworking(file.get("networking"), nodes.size());
+        var flags = new ComponentFlags(options);
+        file.get("featureGates")
+                .entries()
+                .forEach((gate, on) -> flags.featureGate(gate, on.flag(), on));
+        file.get("runtimeConfig")
+                .entries()
+                .forEach((api, on) -> flags.runtimeConfig(api, on.flag(), on));
+        file.get("containerdConfigPatches").items().forEach(this::readContainerdPatch);
+        file.get("containerdConfigPatchesJSON6902").refuseIfSet("use containerdConfigPatches");
+    }
+
+    /** Returns the nodes by kind's names for them, those of the control plane first. */
+    private Map<String, FileField> nameNodes(String cluster, FileField list) {
+        var all =
+                list.items().isEmpty()
+                        ? List.of(list.with(MissingNode.getInstance()))
+                        : list.items();
+        var nodes = new LinkedHashMap<String, FileField>();
+        var names = new ArrayList<List<String>>();
+        for (var role : List.of(CONTROL_PLANE, "worker")) {
+            var ofRole = new ArrayList<String>();
+            for (var node : all) {
+                if (node.get("role").textOr(CONTROL_PLANE).equals(role)) {
+                    ofRole.add(cluster + "-" + role + (ofRole.isEmpty() ? "" : ofRole.size() + 1));
+                    nodes.put(ofRole.getLast(), node);
+                }
+            }
+            names.add(ofRole);
+        }
+        all.stream()
+                .filter(node -> !nodes.containsValue(node))
+                .forEach(node -> node.get("role").refuse("must be control-plane or worker"));
+        options.nodes(names.getFirst(), names.getLast(), list);
+        return nodes;
+    }
+
+    private void readNode(String name, FileField node) {
+        node.keys("role image labels extraMounts extraPortMappings" + PATCHES);
+        node.get("labels")
+                .entries()
+                .forEach((key, value) ->
+                        options.add(
+                                ClusterSetting.NODE_LABEL, key + "=" + value.text(), name, value));
+        for (var mount : node.get("extraMounts").items()) {
+            mount.keys("hostPath containerPath readOnly selinuxRelabel propagation");
+            options.mount(
+                    mount.get("hostPath").text(),
+                    mount.get("containerPath").text(),
+                    mount.get("readOnly").flag(),
+                    name,
+                    mount);
+        }
+        for (var port : node.get("extraPortMappings").items()) {
+            port.keys("containerPort hostPort listenAddress protocol");
+            var target = port.get("containerPort").text();
+            var hostPort = port.get("hostPort").text();
+            if (hostPort.matches("0?|-1")) {
+                port.note("has no hostPort, and gets " + target + " rather than a random one");
+                hostPort = target;
+            }
+            var address = port.get("listenAddress").textOr(PortMapping.LOCALHOST);
+            options.add(
+                    ClusterSetting.PUBLISH,
+                    "%s:%s:%s/%s"
+                            .formatted(
+                                    address, hostPort, target, port.get("protocol").textOr("TCP")),
+                    name,
+                    port);
+        }
+    }
+
+    private void readNetworking(FileField networking, int nodes) {
+        networking.keys(
+                "ipFamily apiServerAddress apiServerPort podSubnet serviceSubnet disableDefaultCNI"
+                        + " kubeProxyMode dnsSearch");
+        options.addIfSet(ClusterSetting.IP_FAMILY, networking.get("ipFamily"));
+        options.apiServer(networking.get("apiServerAddress"), networking.get("apiServerPort"));
+        options.subnet(
+                ClusterSetting.POD_CIDR,
+                networking.get("podSubnet").text(),
+                networking.get("podSubnet"));
+        options.subnet(
+                ClusterSetting.SERVICE_CIDR,
+                networking.get("serviceSubnet").text(),
+                networking.get("serviceSubnet"));
+        networking.get("dnsSearch").refuseIfSet("Pods get the search domains of the host");
+        if (networking.get("disableDefaultCNI").flag()) {
+            options.disableNetwork(
+                    BuiltInComponent.CNI, nodes, networking.get("disableDefaultCNI"));
+        }
+        var mode = networking.get("kubeProxyMode");
+        if (mode.text().equals("none")) {
+            options.disableNetwork(BuiltInComponent.KUBE_PROXY, nodes, mode);
+        } else if (!mode.text().equals("nftables")) {
+            mode.note("has no effect: Kaptan's service proxy uses nftables");
+        }
+    }
+
+    private void readContainerdPatch(FileField patch) {
+        try {
+            readContainerd("", patch.with(TomlMapper.shared().readTree(patch.text())));
+        } catch (JacksonException e) {
+            patch.refuse("is not TOML: " + e.getOriginalMessage());
+        }
+    }
+
+    private void readContainerd(String key, FileField field) {
+        if (key.equals("mirrors")) {
+            options.mirrors(field);
+        } else if (key.equals("configs")) {
+            field.refuseIfSet(
+                    "put a registry's credentials and TLS settings into registries.yaml in the data"
+                            + " directory");
+        } else if (CONTAINERD_INTERNALS.contains(key)) {
+            field.note("has no effect: Kaptan configures its engine itself");
+        } else if (field.value().isObject()) {
+            field.entries().forEach(this::readContainerd);
+        } else {
+            field.refuse("is not supported: Kaptan configures its engine itself");
+        }
+    }
+}

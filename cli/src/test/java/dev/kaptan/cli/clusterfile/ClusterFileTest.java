@@ -1,0 +1,313 @@
+package dev.kaptan.cli.clusterfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+class ClusterFileTest {
+    private static final String KIND = "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n";
+    private static final String K3D = "kind: Simple\napiVersion: k3d.io/v1alpha5\n";
+    private static final String KAPTAN = "kind: Cluster\napiVersion: kaptan.dev/v1alpha1\n";
+
+    @TempDir Path directory;
+
+    private ClusterFile read(String text, Map<ClusterSetting, String> flags) throws IOException {
+        var file =
+                Files.writeString(
+                        directory.resolve("c.yaml"), text.replace("DIR", directory.toString()));
+        return ClusterFile.read(file, null, flags, Map.of("PORT", "8443"));
+    }
+
+    private List<String> flagsOf(String text) throws IOException {
+        return read(text, Map.of()).settings().entrySet().stream()
+                .filter(each -> !each.getValue().equals(ClusterConfig.NONE))
+                .flatMap(each ->
+                        each.getValue()
+                                .lines()
+                                .map(item ->
+                                        each.getKey().key()
+                                                + " "
+                                                + item.replace(directory.toString(), "DIR")))
+                .toList();
+    }
+
+    private List<String> problemsOf(String text) {
+        var thrown = Assertions.catchIllegalArgumentException(() -> read(text, Map.of()));
+        return thrown.getMessage()
+                .lines()
+                .skip(1)
+                .map(line -> line.replaceFirst(".*c\\.yaml:", ""))
+                .toList();
+    }
+
+    @Test
+    void readsKindsNodesPortsMountsAndPatches() throws IOException {
+        Files.createFile(directory.resolve("audit.yaml"));
+        var text =
+                KIND
+                        + """
+                        name: dev
+                        featureGates: {SidecarContainers: true, EphemeralContainers: true}
+                        runtimeConfig: {api/alpha: "false"}
+                        networking: {apiServerPort: 7443, podSubnet: 10.50.0.0/16}
+                        containerdConfigPatches:
+                        - |-
+                          [plugins."io.containerd.grpc.v1.cri".registry.mirrors."localhost:5001"]
+                            endpoint = ["http://kind-registry:5000"]
+                          [plugins."io.containerd.grpc.v1.cri".registry.mirrors."registry.example"]
+                            endpoint = ["http://mirror.example:5000"]
+                        nodes:
+                        - role: worker
+                          labels: {zone: a}
+                          extraPortMappings: [{containerPort: 53, hostPort: 5353, protocol: udp, listenAddress: 0.0.0.0}]
+                          kubeadmConfigPatches:
+                          - |
+                            kind: JoinConfiguration
+                            nodeRegistration:
+                              kubeletExtraArgs: [{name: register-with-taints, value: "gpu=1:NoSchedule"}]
+                          - |
+                            kind: InitConfiguration
+                            nodeRegistration: {kubeletExtraArgs: {node-labels: "ignored=as-in-kind"}}
+                        - image: kindest/node:v1.35.1@sha256:00
+                          extraMounts: [{hostPath: DIR, containerPath: /policies, readOnly: True}]
+                          kubeadmConfigPatches:
+                          - |
+                            kind: InitConfiguration
+                            nodeRegistration: {kubeletExtraArgs: {node-labels: "ingress-ready=true,b=c"}}
+                          - |
+                            kind: ClusterConfiguration
+                            apiServer:
+                              certSANs: [api.example]
+                              extraArgs: {audit-policy-file: /etc/audit/audit.yaml, enable-admission-plugins: "A,B"}
+                              extraVolumes: [{name: a, hostPath: /policies, mountPath: /etc/audit}]
+                          - |
+                            kind: KubeletConfiguration
+                            serverTLSBootstrap: true
+                            imageGCHighThresholdPercent: 99
+                        - role: worker
+                        """;
+        assertThat(flagsOf(text))
+                .containsExactlyInAnyOrder(
+                        "port 7443",
+                        "nodes 3",
+                        "node-names dev-control-plane,dev-worker,dev-worker2",
+                        "context kind-dev",
+                        "kubernetes-version 1.35",
+                        "pod-cidr 10.50.0.0/16",
+                        "tls-san api.example",
+                        "node-label zone=a@dev-worker",
+                        "node-label ingress-ready=true@dev-control-plane",
+                        "node-label b=c@dev-control-plane",
+                        "node-taint gpu=1:NoSchedule@dev-worker",
+                        "node-mount DIR:/policies:ro@dev-control-plane",
+                        "publish 0.0.0.0:5353:53/udp@dev-worker",
+                        "registry-mirror registry.example=http://mirror.example:5000",
+                        "set kaptan.gateway.audit.policy-file=DIR/audit.yaml",
+                        "set kaptan.gateway.enabled-admission-plugins=A,B",
+                        "set kaptan.agent.node-pressure.image-gc-high-threshold-percent=99");
+        var file = read(text, Map.of());
+        assertThat(file.name()).isEqualTo("dev");
+        assertThat(String.join("\n", file.notes()))
+                .contains("mounts the host's " + directory, "opens port 5353 to other hosts");
+    }
+
+    @Test
+    void aKindFileWithoutANameIsTheDefaultCluster() throws IOException {
+        assertThat(read(KIND, Map.of()).name()).isNull();
+        assertThat(flagsOf(KIND))
+                .containsExactly("nodes 1", "node-names kind-control-plane", "context kind-kind");
+    }
+
+    @Test
+    void refusesEverythingAtOnceWithItsLine() {
+        assertThat(
+                        problemsOf(
+                                KIND
+                                        + """
+                                        networking: {disableDefaultCNI: true}
+                                        featureGates: {ContainerStopSignals: true}
+                                        nodes:
+                                        - image: kindest/node:v1.31.0
+                                          extraPortMapings: []
+                                          extraMounts: [{hostPath: DIR/none, containerPath: /a}]
+                                          kubeadmConfigPatches:
+                                          - |
+                                            kind: ClusterConfiguration
+                                            apiServer:
+                                              extraArgs:
+                                                api-audiences: a
+                                        - role: worker
+                                        """))
+                .satisfiesExactlyInAnyOrder(
+                        each ->
+                                assertThat(each)
+                                        .startsWith(
+                                                "3: networking.disableDefaultCNI is not supported"),
+                        each ->
+                                assertThat(each)
+                                        .startsWith(
+                                                "4: featureGates.ContainerStopSignals is not"
+                                                        + " supported"),
+                        each ->
+                                assertThat(each)
+                                        .startsWith("6: nodes[0].image asks for Kubernetes 1.31"),
+                        each ->
+                                assertThat(each)
+                                        .startsWith("7: ")
+                                        .endsWith("the nearest is extraPortMappings"),
+                        each -> assertThat(each).startsWith("8: ").endsWith("which does not exist"),
+                        each ->
+                                assertThat(each)
+                                        .startsWith("14: ")
+                                        .contains("api-audiences is not supported"));
+    }
+
+    @Test
+    void aVersionOnTheCommandLineReplacesTheImage() throws IOException {
+        var text = KIND + "nodes: [{image: 'kindest/node:v1.31.0'}]";
+        assertThat(read(text, Map.of(ClusterSetting.KUBERNETES_VERSION, "1.34")).settings())
+                .doesNotContainKey(ClusterSetting.KUBERNETES_VERSION);
+    }
+
+    @Test
+    void readsK3dsFiltersAndArguments() throws IOException {
+        assertThat(
+                        flagsOf(
+                                K3D
+                                        + """
+                                        metadata: {name: dev}
+                                        agents: 3
+                                        ports:
+                                        - {port: "${PORT}:443", nodeFilters: [loadbalancer]}
+                                        - {port: "9000-9001:30000-30001", nodeFilters: ["agent:1:direct"]}
+                                        registries: {create: {name: images, hostPort: "5050"}}
+                                        options:
+                                          k3s:
+                                            nodeLabels: [{label: a=b, nodeFilters: ["agent:1-2"]}]
+                                            extraArgs:
+                                            - {arg: --disable=traefik, nodeFilters: ["server:*"]}
+                                            - {arg: --kubelet-arg=max-pods=250}
+                                        """))
+                .contains(
+                        "node-names"
+                            + " k3d-dev-server-0,k3d-dev-agent-0,k3d-dev-agent-1,k3d-dev-agent-2",
+                        "context k3d-dev",
+                        "publish 127.0.0.1:8443:443@k3d-dev-server-0",
+                        "publish 127.0.0.1:9001:30001@k3d-dev-agent-1",
+                        "local-registry 5050",
+                        "registry-mirror images:5000=http://localhost:5050",
+                        "node-label a=b@k3d-dev-agent-1",
+                        "node-label a=b@k3d-dev-agent-2",
+                        "disable ingress",
+                        "set kaptan.agent.max-pods=250")
+                .doesNotContain("node-label a=b@k3d-dev-agent-0");
+    }
+
+    @Test
+    void kaptansKeysAreItsFlagsAndItsPathsAreRelativeToTheFile() throws IOException {
+        var text =
+                KAPTAN
+                        + """
+                        manifests: deploy
+                        disable: [ingress, gateway]
+                        nodes: [{}, {name: b, labels: {zone: a}, taints: ["a:NoExecute"], mounts: [".:/site"]}]
+                        set: {kaptan.gateway.enabled-admission-plugins: [A, B]}
+                        """;
+        assertThat(flagsOf(text))
+                .containsExactlyInAnyOrder(
+                        "manifests DIR/deploy",
+                        "disable ingress,gateway",
+                        "nodes 2",
+                        "node-names node-1,b",
+                        "node-label zone=a@b",
+                        "node-taint a:NoExecute@b",
+                        "node-mount DIR:/site@b",
+                        "set kaptan.gateway.enabled-admission-plugins=A,B");
+        assertThat(read(text, Map.of()).settings())
+                .containsEntry(ClusterSetting.PUBLISH, ClusterConfig.NONE)
+                .doesNotContainKey(ClusterSetting.PORT);
+        assertThat(problemsOf(KAPTAN + "publsh: []\nset: {kaptan.agent.max-pod: 1}\nport: [1]"))
+                .satisfiesExactlyInAnyOrder(
+                        each ->
+                                assertThat(each)
+                                        .isEqualTo(
+                                                "3: publsh is an unknown key; the nearest is"
+                                                        + " publish"),
+                        each ->
+                                assertThat(each)
+                                        .startsWith("4: ")
+                                        .endsWith("kaptan.agent.max-pods"),
+                        each -> assertThat(each).isEqualTo("5: port must be a single value"));
+    }
+
+    @Test
+    void theSchemaIsCurrent() throws IOException {
+        var schema =
+                Json.object()
+                        .put("$schema", "https://json-schema.org/draft/2020-12/schema")
+                        .put("title", "Kaptan cluster file");
+        schema.put("type", "object")
+                .put("additionalProperties", false)
+                .putArray("required")
+                .add("apiVersion")
+                .add("kind");
+        var properties = schema.putObject("properties");
+        properties.putObject("apiVersion").put("const", ClusterFile.API_VERSION);
+        properties.putObject("kind").put("const", "Cluster");
+        properties
+                .putObject("name")
+                .put("type", "string")
+                .put("description", "Name of the cluster, when you run several");
+        for (var setting : ClusterSetting.values()) {
+            properties
+                    .putObject(setting.key())
+                    .put("description", setting.description() + ": " + setting.valueLabel())
+                    .setAll(Yaml.parseObject(typeOf(setting).getBytes(StandardCharsets.UTF_8)));
+        }
+        var file = Path.of("../docs/reference/cluster.schema.json");
+        if ("golden".equals(System.getProperty("kaptan.rewrite"))) {
+            Files.writeString(file, schema.toPrettyString() + "\n");
+        }
+        assertThat(Json.parse(Files.readString(file)))
+                .as("rewrite it with -Dkaptan.rewrite=golden")
+                .isEqualTo(schema);
+    }
+
+    private static String typeOf(ClusterSetting setting) {
+        return switch (setting) {
+            case NODES ->
+                    """
+                    type: [integer, array]
+                    items:
+                      type: object
+                      additionalProperties: false
+                      properties:
+                        name: {type: string}
+                        labels: {type: object, additionalProperties: {type: string}}
+                        taints: {type: array, items: {type: string}}
+                        mounts: {type: array, items: {type: string}}
+                    """;
+            case SET -> "{type: object, propertyNames: {pattern: '^kaptan\\.'}}";
+            case PORT, STATE_PORT, STATE_MEMBERS, LOCAL_REGISTRY -> "type: integer";
+            case ALLOW_EXTERNAL_TRAFFIC -> "type: boolean";
+            default ->
+                    setting.separator() == null
+                            ? "type: string"
+                            : "{type: [string, array], items: {type: string}}";
+        };
+    }
+}
