@@ -36,7 +36,10 @@ class PortabilityTest {
                 packages.add(file.getParent().toString().replaceFirst(".*/dev/kaptan/", ""));
             }
         }
-        assertThat(packages).containsExactly("standalone/platform", "standalone/platform/rootless");
+        // Cluster files name paths in kind's nodes, which are compared and never opened.
+        assertThat(packages)
+                .containsExactly(
+                        "cli/clusterfile", "standalone/platform", "standalone/platform/rootless");
     }
 
     /** The JDK on the PATH may be older than the one that builds. */

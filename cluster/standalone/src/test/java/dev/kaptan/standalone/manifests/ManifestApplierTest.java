@@ -19,7 +19,7 @@ class ManifestApplierTest {
     @TempDir private Path folder;
 
     @Test
-    void aFileThatFailsUnexpectedlyKeepsItsObjectsAndBlocksNoOther() throws Exception {
+    void aFileThatCannotBeParsedKeepsItsObjectsAndBlocksNoOther() throws Exception {
         try (var server = new TestApiServer()) {
             var client = server.client;
             var directory = new ManifestDirectory(folder);
@@ -35,7 +35,7 @@ class ManifestApplierTest {
             assertThat(result.problems().get("a.yaml"))
                     .singleElement()
                     .asString()
-                    .contains("nested too deeply");
+                    .contains("a.yaml:1: unknown anchor");
             assertThat(client.configMaps().inNamespace("default").list().getItems())
                     .extracting(each -> each.getMetadata().getName())
                     .contains("kept", "added");

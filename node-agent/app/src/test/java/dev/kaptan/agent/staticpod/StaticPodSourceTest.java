@@ -141,7 +141,8 @@ class StaticPodSourceTest {
 
     @Test
     void reportsManifestsThatAreNotPods() {
-        assertThatThrownBy(() -> StaticPodParser.read("a", "kind: Service\napiVersion: v1", "n1"))
+        var service = "{apiVersion: v1, kind: Service, metadata: {name: web}}";
+        assertThatThrownBy(() -> StaticPodParser.read("a", service, "n1"))
                 .hasMessage("it must be a Pod with a name and containers");
         assertThatThrownBy(() -> StaticPodParser.read("a", "{", "n1"))
                 .isInstanceOf(IllegalArgumentException.class);
