@@ -151,3 +151,8 @@
   reason: Upstream reports the client's mistake as its own.
   cases: '^crd wire apply .*(Timestamp|Time|generation) '
   values: 'code: upstream 500, Kaptan 400'
+- area: Nodes
+  difference: An attach over WebSocket that asks for no stream gets 400 instead of a failure in the stream.
+  reason: An artifact of upstream's proxy, which upgrades the connection before the kubelet has seen the request.
+  cases: '^stream attach without a stream'
+  values: .

@@ -26,7 +26,8 @@ def run(*command, data=""):
     if data:
         session.write_stdin(data)
     session.run_forever(60)
-    return session.read_all(), session.returncode
+    code = session.returncode  # read_all discards it
+    return session.read_all(), code
 
 
 show("all namespaces", lambda: "box" in [pod.metadata.name for pod in core.list_namespaced_pod("").items])

@@ -118,6 +118,10 @@ class TutorialsIT {
     @Tag("nightly")
     void javaBuildTools() throws IOException {
         assumeThat(ExternalTools.missing()).as("missing tools").isEmpty();
+        ExternalCommand.of("testing/images/build", "registry", "jre")
+                .in(LaunchedCluster.ROOT)
+                .run(TIMEOUT)
+                .orThrow();
 
         assertThat(follow("java-build-tools.md"))
                 .containsSubsequence(

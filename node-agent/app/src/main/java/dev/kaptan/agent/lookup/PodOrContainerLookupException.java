@@ -24,6 +24,10 @@ public final class PodOrContainerLookupException extends RuntimeException {
         return new PodOrContainerLookupException(HttpURLConnection.HTTP_BAD_REQUEST, message);
     }
 
+    public static PodOrContainerLookupException forbidden(String message) {
+        return new PodOrContainerLookupException(HttpURLConnection.HTTP_FORBIDDEN, message);
+    }
+
     /** Returns a 503 error, for when the agent does not know yet whether the target exists. */
     public static PodOrContainerLookupException unavailable(String message) {
         return new PodOrContainerLookupException(HttpURLConnection.HTTP_UNAVAILABLE, message);

@@ -13,45 +13,47 @@ public final class MessageSplitter {
     /** Whole groups of base64, after the channel. */
     static final int MAX_FRAME_BYTES = 1 + 32 * 1024;
 
+    private final ChannelProtocol protocol;
     private final Consumer<ByteBuffer> frames;
     private final ByteBuffer pending = ByteBuffer.allocate(MAX_FRAME_BYTES);
 
     /**
+     * @param protocol decides the encoding, whatever the type of a message: Python's client sends
+     *     text in a binary protocol
      * @param frames may keep each frame
      */
-    public MessageSplitter(Consumer<ByteBuffer> frames) {
+    public MessageSplitter(ChannelProtocol protocol, Consumer<ByteBuffer> frames) {
+        this.protocol = protocol;
         this.frames = frames;
     }
 
-    public void addBinary(ByteBuffer part, boolean last) {
-        add(part, last, false);
+    /** As {@link #addBinary}, for the text's UTF-8. */
+    public void addText(String part, boolean last) {
+        addBinary(StandardCharsets.UTF_8.encode(part), last);
     }
 
     /**
-     * Adds a part of a channel's digit and base64.
+     * Adds a part of a message.
      *
-     * @throws IllegalArgumentException if it is not valid base64
+     * @throws IllegalArgumentException if the protocol needs base64, and it is not
      */
-    public void addText(String part, boolean last) {
-        add(StandardCharsets.ISO_8859_1.encode(part), last, true);
-    }
-
-    private void add(ByteBuffer part, boolean last, boolean text) {
+    public void addBinary(ByteBuffer part, boolean last) {
         while (part.remaining() > pending.remaining()) {
             int fitting = pending.remaining();
             pending.put(part.slice(part.position(), fitting));
             part.position(part.position() + fitting);
-            emit(text);
+            emit();
             pending.position(1);
         }
         pending.put(part);
         if (last && pending.position() > 0) {
-            emit(text);
+            emit();
             pending.clear();
         }
     }
 
-    private void emit(boolean text) {
+    private void emit() {
+        boolean text = protocol.isText();
         var data = pending.slice(1, pending.position() - 1);
         if (text) {
             data = Base64.getDecoder().decode(data);

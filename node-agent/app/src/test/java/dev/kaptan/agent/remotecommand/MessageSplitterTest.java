@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -16,7 +17,9 @@ import java.util.Random;
 
 class MessageSplitterTest {
     private final List<ByteBuffer> frames = new ArrayList<>();
-    private final MessageSplitter splitter = new MessageSplitter(frames::add);
+    private final MessageSplitter splitter = new MessageSplitter(ChannelProtocol.V4, frames::add);
+    private final MessageSplitter base64 =
+            new MessageSplitter(ChannelProtocol.V4_BASE64, frames::add);
 
     private byte[] received(int channel) {
         var all = new ByteArrayOutputStream();
@@ -42,19 +45,28 @@ class MessageSplitterTest {
 
         var text = "2" + Base64.getEncoder().encodeToString(data);
         for (int at = 0; at < text.length(); at += part) {
-            splitter.addText(text.substring(at, Math.min(text.length(), at + part)), false);
+            base64.addText(text.substring(at, Math.min(text.length(), at + part)), false);
         }
-        splitter.addText("", true);
+        base64.addText("", true);
         assertThat(received(2)).isEqualTo(data);
     }
 
     @Test
+    void theProtocolDecidesTheEncodingAndNotTheTypeOfAMessage() {
+        splitter.addText("\0grüß", true);
+        assertThat(received(0)).isEqualTo("grüß".getBytes(StandardCharsets.UTF_8));
+
+        base64.addBinary(StandardCharsets.UTF_8.encode("0aGk="), true);
+        assertThat(received(0)).containsExactly('h', 'i');
+    }
+
+    @Test
     void aSmallMessageIsOneFrameAndAnEmptyOneNone() {
-        splitter.addText("", true);
-        splitter.addText("4aG", false);
-        splitter.addText("k=", true);
+        base64.addText("", true);
+        base64.addText("4aG", false);
+        base64.addText("k=", true);
         assertThat(frames).containsExactly(ByteBuffer.wrap(new byte[] {4, 'h', 'i'}));
-        assertThatThrownBy(() -> splitter.addText("0*", true))
+        assertThatThrownBy(() -> base64.addText("0*", true))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -34,7 +34,7 @@ class StreamComparisonTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final String BASE64 = "v4.base64.channel.k8s.io";
     private static final String BOX =
-            "echo one; echo two; nc -lk -p 9000 -e sh -c 'head -c 3000000 | wc -c' & while read -r"
+            "echo one; echo two; nc -ll -p 9000 -e sh -c 'head -c 3000000 | wc -c' & while read -r"
                     + " line; do echo got $line; done";
 
     @TempDir static Path directory;
@@ -122,13 +122,19 @@ class StreamComparisonTest {
             for (var protocol : List.of(StreamProbe.V4, StreamProbe.V5)) {
                 observeExec(probe, protocol, seen);
             }
-            var text = "0" + Base64.getEncoder().encodeToString(new byte[3_000_000]);
+            var text = "0" + Base64.getEncoder().encodeToString(new byte[30]);
             seen.put(
-                    "a large text",
+                    "base64",
                     probe.stream(
-                            count(3_000_000),
+                            count(30),
                             List.of(BASE64),
                             socket -> socket.sendText(text, true).join()));
+            seen.put(
+                    "text in a binary protocol",
+                    probe.stream(
+                            count(3),
+                            List.of(StreamProbe.V4),
+                            socket -> socket.sendText("\0abc", true).join()));
             seen.put(
                     "half-close",
                     probe.stream(

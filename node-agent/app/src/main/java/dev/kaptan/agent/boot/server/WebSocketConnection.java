@@ -60,7 +60,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     private final ExecutorService threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final MessageSplitter splitter = new MessageSplitter(this::receive);
+    private @Nullable MessageSplitter splitter;
     private volatile @Nullable Session socket;
     private @Nullable Streams streams;
     private boolean disconnected;
@@ -73,10 +73,17 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     /**
      * Responds to the handshake, with one of the client's subprotocols.
      *
-     * @throws PodOrContainerLookupException if the request is not a WebSocket handshake
+     * @throws PodOrContainerLookupException if the request is not a WebSocket handshake, or offers
+     *     no known subprotocol
      */
     void accept(HttpServletRequest handshake, List<String> protocols) throws IOException {
         var request = ServletContextRequest.getServletContextRequest(handshake);
+        var offered = request.getHeaders().getCSV("Sec-WebSocket-Protocol", false);
+        if (!offered.isEmpty() && ChannelProtocol.choose(offered, protocols).isEmpty()) {
+            throw PodOrContainerLookupException.forbidden(
+                    "requested protocol(s) are not supported: %s; supports %s"
+                            .formatted(offered, protocols));
+        }
         var container = container(request.getConnectionMetaData().getConnector().getServer());
         try (var sent = Blocker.callback()) {
             boolean accepted =
@@ -146,14 +153,22 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
         if (SpdyPortForwarder.TUNNELLED.equals(protocol())) {
             receive(ByteBuffer.wrap(BufferUtil.toArray(part))); // Jetty reuses its buffer
         } else {
-            splitter.addBinary(part, last);
+            splitter().addBinary(part, last);
         }
         consumed.succeed();
     }
 
     @Override
     public void onWebSocketPartialText(String part, boolean last) {
-        splitter.addText(part, last);
+        splitter().addText(part, last);
+    }
+
+    /** Jetty delivers one part at a time. */
+    private MessageSplitter splitter() {
+        if (splitter == null) {
+            splitter = new MessageSplitter(ChannelProtocol.of(protocol()), this::receive);
+        }
+        return splitter;
     }
 
     private void receive(ByteBuffer frame) {
