@@ -58,8 +58,9 @@
     <module>node-agent/network</module>
     <module>node-agent/app</module>
     <module>cluster/core</module>
-    <module>cluster/observation</module>
-    <module>cluster/exploration</module>
+    <module>checks/common</module>
+    <module>checks/explore</module>
+    <module>checks/rehearse</module>
     <module>cluster/store</module>
     <module>cluster/starter</module>
     <module>cluster/standalone</module>
@@ -312,6 +313,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-exploration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-rehearsal</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

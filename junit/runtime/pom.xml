@@ -27,5 +27,9 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-exploration</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-rehearsal</artifactId>
+    </dependency>
   </dependencies>
 </project>

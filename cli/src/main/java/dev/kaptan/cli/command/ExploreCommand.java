@@ -7,9 +7,10 @@ import dev.kaptan.exploration.OperatorExploration;
 import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.process.OperatorProgram;
 import dev.kaptan.exploration.property.CheckSelection;
-import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.report.HtmlReport;
-import dev.kaptan.exploration.report.JunitXmlReport;
+import dev.kaptan.exploration.report.PropertySuites;
+import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.TextReport;
 import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.helpers.time.GoDuration;
@@ -278,14 +279,14 @@ final class ExploreCommand implements Callable<Integer> {
                         out, spec.commandLine().getErr(), accepted, new MonotonicClock());
         var report = exploration.run(progress, interrupted, accepted, this::replayCommand);
         write(page, HtmlReport.render(report));
-        write(xml, JunitXmlReport.render(report));
+        write(xml, PropertySuites.render(report));
         out.println(TextReport.render(report) + "\nReport: " + page);
         out.flush();
         if (updateBaseline
                 && baseline != null
                 && report.conclusive()
                 && !interrupted.getAsBoolean()) {
-            write(baseline, Baseline.render(report.results()));
+            write(baseline, CheckResult.asBaseline(report.results()));
         } else if (!report.findings().isEmpty()) {
             return FINDINGS;
         }

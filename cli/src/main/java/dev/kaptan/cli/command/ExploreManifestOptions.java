@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.manifest.OperatorRelease;

@@ -2,11 +2,11 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.exploration.Progress;
-import dev.kaptan.exploration.process.OutputTail;
+import dev.kaptan.observation.process.OutputTail;
 import dev.kaptan.exploration.property.FirstRun;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
-import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.ExplorationReport;
 import dev.kaptan.exploration.report.Finding;
@@ -64,7 +64,7 @@ final class ExploreProgress implements Progress {
 
     @Override
     public void checked(CheckResult result, int remaining, @Nullable Duration estimate) {
-        if (result.outcome() instanceof Outcome.Failed failed && !baseline.accepts(result)) {
+        if (result.outcome() instanceof Outcome.Failed failed && !result.isAcceptedBy(baseline)) {
             int known = Finding.of(results).size();
             results.add(result);
             if (Finding.of(results).size() > known) {

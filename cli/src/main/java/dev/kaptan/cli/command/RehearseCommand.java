@@ -2,7 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.exploration.manifest.ManifestFiles;
-import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.rehearsal.OperatorUpgrade;
 import dev.kaptan.rehearsal.UpgradeRehearsal;

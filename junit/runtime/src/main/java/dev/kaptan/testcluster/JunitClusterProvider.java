@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
-import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;

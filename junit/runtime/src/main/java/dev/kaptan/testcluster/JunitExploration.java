@@ -6,7 +6,7 @@ import dev.kaptan.exploration.PropertyChecker;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.RunPlan;
 import dev.kaptan.exploration.judge.RunSettings;
-import dev.kaptan.exploration.manifest.Manifest;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
@@ -19,7 +19,7 @@ import dev.kaptan.exploration.property.Outcome.Passed;
 import dev.kaptan.exploration.property.Outcome.Skipped;
 import dev.kaptan.exploration.property.Property;
 import dev.kaptan.exploration.property.Subject;
-import dev.kaptan.exploration.report.Baseline;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.run.Explorer;
 import dev.kaptan.exploration.run.OperatorInstance;
@@ -199,7 +199,7 @@ final class JunitExploration implements ExplorationBackend {
             case Passed passed -> PASSED;
             case Skipped(var reason) -> aborted(reason);
             case Noted(var text) -> aborted(text);
-            case Failed failed when baseline.accepts(result) ->
+            case Failed failed when result.isAcceptedBy(baseline) ->
                     aborted("the baseline accepts: " + failed.title());
             case Failed failed -> {
                 var failure = failed.run().failure();
@@ -208,7 +208,7 @@ final class JunitExploration implements ExplorationBackend {
                                 .formatted(
                                         failed.title(),
                                         failed.details().indent(2),
-                                        Baseline.keyOf(result, failed));
+                                        result.keyOf(failed));
                 yield new Outcome(
                         Result.FAILED,
                         message,

@@ -1,0 +1,17 @@
+package dev.kaptan.exploration.process;
+
+import dev.kaptan.observation.process.Sandbox;
+import dev.kaptan.exploration.manifest.OperatorInstaller;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where one run after the other takes place.
+ *
+ * @param network null for that of this host
+ */
+record Lane(
+        Sandbox operator,
+        Sandbox test,
+        Namespaces.@Nullable Network network,
+        OperatorInstaller installer) {}

@@ -1,0 +1,232 @@
+package dev.kaptan.rehearsal;
+
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.observation.process.ClientProcesses;
+import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.cluster.Poller;
+import dev.kaptan.rehearsal.cluster.RehearsalCluster;
+import dev.kaptan.rehearsal.cluster.ToolRequests;
+import dev.kaptan.rehearsal.judge.ClusterState;
+import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.judge.Transition;
+import dev.kaptan.rehearsal.tool.ToolOutput;
+import dev.kaptan.rehearsal.tool.Tools;
+import dev.kaptan.rehearsal.tool.Version;
+import dev.kaptan.service.MonotonicClock;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs Helm or kubectl on a cluster, until it exits or waits for something that never happens. */
+final class Installer {
+
+    /** After this silence, the cluster is brought to rest to see what the tool waits for. */
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(300);
+
+    /** The limit for a tool whose silence nothing in the cluster explains. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /**
+     * What a run of the tool has done.
+     *
+     * @param manifests what it was meant to apply
+     */
+    record Result(Transition.Attempt attempt, Map<ObjectRef, Manifest> manifests) {}
+
+    private final RehearsalCluster cluster;
+    private final Tools tools;
+    private final KubernetesRelease release;
+    private final boolean anyChart;
+
+    /**
+     * @param anyChart whether the user's options are meant for Helm
+     */
+    Installer(RehearsalCluster cluster, Tools tools, KubernetesRelease release, boolean anyChart) {
+        this.cluster = cluster;
+        this.tools = tools;
+        this.release = release;
+        this.anyChart = anyChart;
+    }
+
+    /**
+     * Installs a version, or upgrades to it.
+     *
+     * @throws IllegalArgumentException if a chart does not render, or the tool fails for a reason
+     *     of its own
+     */
+    Result apply(Version version) throws IOException, InterruptedException {
+        var command = tools.applyCommand(version, version instanceof Version.Chart == anyChart);
+        var result = run(version, command);
+        // kubectl does not wait for the CRDs and namespaces that it creates, so people apply twice.
+        return version instanceof Version.Plain
+                        && result.attempt.rejections().stream()
+                                .anyMatch(each ->
+                                        each.message()
+                                                .matches(
+                                                        "no matches for kind.*|namespaces .* not"
+                                                                + " found"))
+                ? run(version, command)
+                : result;
+    }
+
+    /** Returns to a revision of Helm's release, which was installed from a chart. */
+    Result rollBack(Version.Chart chart, String revision) throws IOException, InterruptedException {
+        return run(chart, tools.rollbackCommand(revision));
+    }
+
+    private Result run(Version version, List<String> command)
+            throws IOException, InterruptedException {
+        var requests =
+                cluster.newToolRequests(
+                        tools.settings().release(),
+                        version instanceof Version.Plain plain ? plain.manifests() : null);
+        ToolOutput output;
+        try (var tool =
+                tools.start(
+                        command,
+                        cluster.handler(
+                                version instanceof Version.Chart ? "helm" : "kubectl", requests),
+                        release.toString())) {
+            output = await(tool, requests, command.getFirst());
+        }
+        var manifests = requests.manifests();
+        var rejections = new ArrayList<Transition.Rejection>();
+        boolean failed = output != null && !output.succeeded();
+        if (output != null && failed) {
+            rejections.addAll(requests.rejections());
+            rejections.addAll(output.rejections());
+        }
+        if (version instanceof Version.Chart chart) {
+            var own = manifests == null ? tools.render(chart, release.gitVersion()) : manifests;
+            if (own == null && output != null && rejections.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "%s does not render: %s".formatted(version.label(), output.error()));
+            }
+            manifests =
+                    Stream.concat(
+                                    chart.crds().stream(),
+                                    Objects.requireNonNullElse(own, List.<Manifest>of()).stream())
+                            .toList();
+        }
+        var index = cluster.index(Objects.requireNonNull(manifests));
+        if (output != null
+                && failed
+                && rejections.isEmpty()
+                && !hasUnfinishedHook(cluster.state())) {
+            rejections.add(unexplained(version, output));
+        }
+        return new Result(
+                new Transition.Attempt(
+                        output != null && !failed,
+                        rejections.stream().map(each -> placed(each, index)).toList()),
+                index);
+    }
+
+    /** A chart may refuse an upgrade itself. Any other failure is no verdict on the version. */
+    private Transition.Rejection unexplained(Version version, ToolOutput output) {
+        var error = output.error();
+        if (version instanceof Version.Chart
+                && (output.text().contains("UPGRADE FAILED")
+                        || error.matches(".*(execution error|unable to build|too large|hook).*"))) {
+            return new Transition.Rejection(
+                    new ObjectRef("helm.sh", "Release", "", tools.settings().release()),
+                    error,
+                    List.of());
+        }
+        throw new IllegalArgumentException(
+                "%s cannot be applied: %s".formatted(version.label(), error));
+    }
+
+    /** The tools' messages may lack the group or the namespace. */
+    private static Transition.Rejection placed(
+            Transition.Rejection rejection, Map<ObjectRef, Manifest> manifests) {
+        var named = rejection.object();
+        var ref =
+                manifests.containsKey(named)
+                        ? named
+                        : manifests.keySet().stream()
+                                .filter(each ->
+                                        each.kind().equals(named.kind())
+                                                && each.name().equals(named.name())
+                                                && (named.namespace().isEmpty()
+                                                        || each.namespace()
+                                                                .equals(named.namespace())))
+                                .findFirst()
+                                .orElse(named);
+        return new Transition.Rejection(ref, rejection.message(), rejection.causes());
+    }
+
+    /** Returns null if the tool waits for a hook or a rollout that never ends. */
+    private @Nullable ToolOutput await(
+            ClientProcesses.Client tool, ToolRequests requests, String program)
+            throws InterruptedException {
+        var poller = new Poller(new MonotonicClock());
+        var earlier =
+                cluster.state().workloads().stream()
+                        .filter(each -> !each.isDone())
+                        .map(each -> ClusterState.uid(each.object()))
+                        .collect(Collectors.toSet());
+        var activeAt = poller.instant();
+        var toolActiveAt = activeAt;
+        long seen = 0;
+        long examined = 0;
+        while (true) {
+            var code = tool.exitCode();
+            if (code != null) {
+                return new ToolOutput(code, tool.output());
+            }
+            poller.await();
+            long writes = requests.writes();
+            boolean working = tool.isBusy() || writes != seen;
+            seen = writes;
+            if (working) {
+                toolActiveAt = poller.instant();
+            } else if (poller.instant().isAfter(toolActiveAt.plus(TIMEOUT))) {
+                throw new IllegalArgumentException(
+                        "%s has done nothing for %s; leave out options such as --wait"
+                                .formatted(program, GoDuration.format(TIMEOUT)));
+            }
+            if (cluster.isBusy() || working) {
+                activeAt = poller.instant();
+            } else if (writes != examined
+                    && poller.instant().isAfter(activeAt.plus(QUIET_PERIOD))) {
+                cluster.index(Objects.requireNonNullElse(requests.manifests(), List.of()));
+                cluster.settle();
+                examined = writes;
+                if (requests.writes() == writes
+                        && tool.exitCode() == null
+                        && isBlocked(cluster.state(), earlier)) {
+                    return null;
+                }
+            }
+        }
+    }
+
+    /**
+     * @param earlier the UIDs of what was unfinished before the tool started
+     */
+    private boolean isBlocked(ClusterState state, Set<String> earlier) {
+        return state.workloads().stream()
+                .filter(each ->
+                        !each.isDone() && !earlier.contains(ClusterState.uid(each.object())))
+                .anyMatch(each ->
+                        ClusterState.isHook(each.object())
+                                ? !each.isReplicated()
+                                : tools.settings().waits());
+    }
+
+    private static boolean hasUnfinishedHook(ClusterState state) {
+        return state.workloads().stream()
+                .anyMatch(each -> ClusterState.isHook(each.object()) && !each.isDone());
+    }
+}

@@ -1,0 +1,390 @@
+package dev.kaptan.rehearsal.cluster;
+
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cluster.KaptanCluster;
+import dev.kaptan.cluster.intercept.Caller;
+import dev.kaptan.cluster.intercept.RequestInterceptor;
+import dev.kaptan.cluster.memory.InMemoryBackend;
+import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.timeline.Timeline;
+import dev.kaptan.observation.timeline.TimelineEntry;
+import dev.kaptan.rehearsal.judge.ClusterState;
+import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.judge.SecretValues;
+import dev.kaptan.rehearsal.judge.Transition;
+import dev.kaptan.rehearsal.judge.Workload;
+import dev.kaptan.service.CpuQuota;
+import dev.kaptan.service.MonotonicClock;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** A cluster in memory that calls no webhook, and whose clock skips all waits. For one thread. */
+public final class RehearsalCluster implements AutoCloseable {
+
+    private static final Duration TIMEOUT = CpuQuota.stretch(Duration.ofMinutes(2));
+    private static final Duration TIMER_STEP = Duration.ofMillis(100);
+
+    /** Longer than the sync period of autoscalers, and than the first backoffs. */
+    private static final Duration LONG_STEP = Duration.ofSeconds(61);
+
+    private static final AdmissionConfig WITHOUT_WEBHOOKS =
+            new AdmissionConfig(
+                    Set.of(),
+                    Set.of("MutatingAdmissionWebhook", "ValidatingAdmissionWebhook"),
+                    AdmissionConfig.BUILT_IN.podSecurity());
+
+    private final String namespace;
+    private final PodBehavior pods = new PodBehavior();
+    private final RehearsalAdmission admission = new RehearsalAdmission();
+    private final SecretValues secrets;
+    private final TestCluster cluster;
+    private final ApiAccess api;
+    private final Assumptions assumptions;
+    private final Map<ObjectRef, ObjectNode> objects = new HashMap<>();
+    private final List<Transition.Change> changes = new ArrayList<>();
+    private final Set<String> webhooks = new TreeSet<>();
+    private final List<String> refused = new ArrayList<>();
+    private long position;
+
+    /**
+     * Starts the cluster.
+     *
+     * @param namespace that of objects without one
+     * @param secrets receives every object
+     * @throws IllegalArgumentException if the snapshot is unusable, or an object of the setup is
+     *     refused
+     */
+    public RehearsalCluster(
+            KubernetesRelease release,
+            int port,
+            ClusterSetup setup,
+            String namespace,
+            SecretValues secrets) {
+        this.namespace = namespace;
+        this.secrets = secrets;
+        var builder =
+                KaptanCluster.builder()
+                        .nodes(setup.describesNodes() ? 0 : setup.nodes())
+                        .admission(admission)
+                        .disable("default-storageclass-controller", "ingress");
+        var snapshot = setup.snapshot();
+        if (snapshot != null) {
+            builder.from(snapshot);
+        }
+        cluster =
+                new TestCluster(
+                        clock ->
+                                InMemoryServerSettings.of(clock, port, true)
+                                        .with(release)
+                                        .with(WITHOUT_WEBHOOKS),
+                        builder,
+                        pods,
+                        Clock.systemUTC());
+        api = new ApiAccess(cluster);
+        assumptions = new Assumptions(api);
+        try {
+            prepare(setup);
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    private void prepare(ClusterSetup setup) {
+        cluster.store().startRecording();
+        cluster.store().objects().forEach(each -> record(ObjectRef.of(each), each));
+        cluster.enableComponents();
+        for (var crd : state().ofKind(ObjectRef.CRD)) {
+            api.patch(crd, "", Json.object()); // lets admission remove its conversion webhook
+        }
+        cluster.nodes();
+        setup.exported().forEach(each -> assumptions.describe(each.kind()));
+        if (setup.describesNodes()) {
+            assumptions.describe("Node");
+        }
+        setup.exported().forEach(each -> secrets.add(each.object()));
+        var importer = new ObjectImporter(api, assumptions, namespace);
+        refused.addAll(importer.create(setup.exported()));
+        add(setup.objects());
+        assumptions.addNamespace(namespace, null);
+        assumptions.addDefaultClass(state());
+    }
+
+    /**
+     * Creates objects as an administrator would.
+     *
+     * @throws IllegalArgumentException if one is refused
+     */
+    public void add(List<Manifest> manifests) {
+        manifests.forEach(each -> secrets.add(each.object()));
+        var errors = new ObjectImporter(api, assumptions, namespace).create(manifests);
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(errors.getFirst());
+        }
+    }
+
+    /** Returns what observes a run of Helm or kubectl, given the manifests if they are known. */
+    public ToolRequests newToolRequests(String release, @Nullable List<Manifest> manifests) {
+        return new ToolRequests(api, assumptions, pods, release, manifests);
+    }
+
+    /** Returns the handler for a program, which is an administrator. */
+    public RequestHandler handler(String client, RequestInterceptor interceptor) {
+        return cluster.handler(
+                new Caller(
+                        client, Caller.Role.CLIENT, InMemoryApiServer.ADMINISTRATOR, interceptor));
+    }
+
+    /**
+     * Identifies manifests by the objects that they create, none of which is supplied from now on.
+     */
+    public Map<ObjectRef, Manifest> index(List<Manifest> manifests) {
+        var index = new LinkedHashMap<ObjectRef, Manifest>();
+        for (var each : manifests) {
+            var ref = api.place(each.object(), namespace);
+            index.put(ref, each);
+            assumptions.know(ref);
+            secrets.add(each.object());
+        }
+        return index;
+    }
+
+    /** Sets whether the version is known to run, so that whatever its Pods refer to must exist. */
+    public void setRunning(boolean knownToRun) {
+        assumptions.setRunning(knownToRun);
+    }
+
+    public Timeline timeline() {
+        return cluster.timeline();
+    }
+
+    private void record(ObjectRef ref, @Nullable ObjectNode object) {
+        changes.add(new Transition.Change(ref, object));
+        if (object == null) {
+            objects.remove(ref);
+            return;
+        }
+        objects.put(ref, object);
+        assumptions.observe(object);
+        secrets.add(object);
+        if (ref.is("MutatingWebhookConfiguration") || ref.is("ValidatingWebhookConfiguration")) {
+            webhooks.add(ref.toString());
+        }
+    }
+
+    private void readTimeline() {
+        var entries = timeline().since(position);
+        position += entries.size();
+        for (var entry : entries) {
+            if (entry instanceof TimelineEntry.Write write) {
+                var object = write.object();
+                record(ObjectRef.of(object), write.isDeletion() ? null : object);
+            }
+        }
+    }
+
+    /** Returns the writes since the previous call. */
+    public List<Transition.Change> takeChanges() {
+        readTimeline();
+        var taken = List.copyOf(changes);
+        changes.clear();
+        return taken;
+    }
+
+    /** Returns the current objects, without Events. */
+    public ClusterState state() {
+        readTimeline();
+        return new ClusterState(objects.values(), Map.of());
+    }
+
+    /** Returns the current objects with their Warning Events. */
+    public ClusterState stateWithEvents() {
+        readTimeline();
+        var warnings = new HashMap<String, String>();
+        api.list("/api/v1/events").stream()
+                .filter(event ->
+                        Json.text(event, "type").equals("Warning")
+                                && !Json.text(event, "reason").equals("BackOff"))
+                .sorted(
+                        Comparator.comparingLong(event ->
+                                Long.parseLong(Json.text(event, "metadata", "resourceVersion"))))
+                .forEach(event ->
+                        warnings.put(
+                                Json.text(event, "involvedObject", "uid"),
+                                Json.text(event, "message")
+                                        .replace("(combined from similar events): ", "")));
+        return new ClusterState(objects.values(), warnings);
+    }
+
+    /** Returns whether the components have work to do, and skips a short wait of theirs. */
+    public boolean isBusy() {
+        readTimeline();
+        var busy = cluster.busy();
+        if (busy.equals(InMemoryBackend.WAITING_FOR_TIMERS)) {
+            cluster.clock().advance(TIMER_STEP);
+        }
+        return !busy.isEmpty();
+    }
+
+    /**
+     * Lets Pods become ready, supplies what they lack, and returns once a jump of the clock changes
+     * nothing.
+     *
+     * @throws IllegalArgumentException if the cluster does not come to rest
+     */
+    public void settle() throws InterruptedException {
+        pods.delayReadiness(false);
+        var clock = new MonotonicClock();
+        var end = clock.instant().plus(TIMEOUT);
+        List<?> previous = null;
+        while (true) {
+            cluster.nodes().resync();
+            do {
+                if (clock.instant().isAfter(end)) {
+                    throw new IllegalArgumentException(
+                            "the cluster has not settled within %s; it is busy with %s"
+                                    .formatted(GoDuration.format(TIMEOUT), cluster.busy()));
+                }
+                Thread.sleep(1);
+            } while (isBusy());
+            var state = state();
+            if (assumptions.supply(state)) {
+                previous = null;
+                continue;
+            }
+            var progress = state.workloads().stream().map(Workload::progress).toList();
+            if (progress.equals(previous)) {
+                return;
+            }
+            previous = progress;
+            cluster.clock()
+                    .advance(
+                            LONG_STEP.plusSeconds(
+                                    state.workloads().stream()
+                                            .mapToInt(each ->
+                                                    Json.at(
+                                                                    each.object(),
+                                                                    "spec",
+                                                                    "minReadySeconds")
+                                                            .asInt(0))
+                                            .max()
+                                            .orElse(0)));
+        }
+    }
+
+    /** Deletes every Pod that a controller replaces, and returns whether there was one. */
+    public boolean deletePods() {
+        var state = state();
+        var replaced =
+                state.workloads().stream()
+                        .filter(Workload::isReplicated)
+                        .flatMap(each -> state.podsOf(each).stream())
+                        .filter(ClusterState::isActive)
+                        .toList();
+        replaced.forEach(api::delete);
+        return !replaced.isEmpty();
+    }
+
+    /** Creates a Job from each CronJob, and returns whether there was one. */
+    public boolean startTrials() {
+        boolean started = false;
+        for (var cronJob : state().ofKind("CronJob")) {
+            var ref = ObjectRef.of(cronJob);
+            var job =
+                    ApiAccess.newObject(
+                            new ObjectRef("batch", "Job", ref.namespace(), ref.name() + "-trial"));
+            Json.ensureObject(job, "metadata", "annotations").put(Workload.TRIAL_OF, ref.name());
+            job.set(
+                    "spec",
+                    Json.ensureObject(cronJob.deepCopy(), "spec", "jobTemplate", "spec")
+                            .without("ttlSecondsAfterFinished"));
+            try {
+                started |=
+                        !Json.at(cronJob, "spec", "suspend").asBoolean(false)
+                                && !api.create(job).isEmpty();
+            } catch (ApiException rejection) {
+                refused.add("a Job of %s: %s".formatted(ref, rejection.getMessage()));
+            }
+        }
+        return started;
+    }
+
+    /** Deletes the Jobs of {@link #startTrials}. */
+    public void endTrials() {
+        state().workloads().stream()
+                .filter(each -> each.ref().is("CronJob"))
+                .forEach(each -> api.delete(each.object()));
+    }
+
+    /** Deletes the Leases of leader elections, for which a new operator would have to wait. */
+    public void deleteLeases() {
+        api.list("/apis/coordination.k8s.io/v1/leases").stream()
+                .filter(each -> !Json.text(each, "metadata", "namespace").equals("kube-node-lease"))
+                .forEach(each ->
+                        api.delete(
+                                each.put("apiVersion", "coordination.k8s.io/v1")
+                                        .put("kind", "Lease")));
+    }
+
+    /**
+     * Compares an object with what its manifest alone gives, by replacing it in a dry run.
+     *
+     * @return null if it does not exist, or the API server rejects the manifest
+     * @throws IllegalArgumentException if neither is known
+     */
+    public Transition.@Nullable Comparison compare(ObjectRef ref, Manifest manifest) {
+        var object = ApiAccess.placed(manifest.object(), ref);
+        return ApiAccess.unlessRejected(
+                "compare " + ref + " with its manifest",
+                () -> {
+                    var live = api.get(object);
+                    Json.ensureObject(object, "metadata")
+                            .set("resourceVersion", Json.at(live, "metadata", "resourceVersion"));
+                    return new Transition.Comparison(live, api.tryReplace(object));
+                });
+    }
+
+    /** Returns each assumption so far, with the first object that has needed it. */
+    public Map<String, ObjectRef> assumptions() {
+        return assumptions.made();
+    }
+
+    /**
+     * Returns the webhooks and extension API servers that exist or have existed. None was called.
+     */
+    public List<String> skippedWebhooks() {
+        return Stream.concat(webhooks.stream(), admission.skipped().stream()).toList();
+    }
+
+    /** Returns a line for each object that the rehearsal itself could not create. */
+    public List<String> refusedObjects() {
+        return List.copyOf(refused);
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}
