@@ -5,6 +5,8 @@ import dev.kaptan.exploration.property.Property;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.run.Explorer;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,6 +35,13 @@ final class CheckPool {
     private final int jobs;
     private final Map<Property, Future<List<Check>>> listings = new EnumMap<>(Property.class);
     private final Map<Property, List<Check>> checks = new EnumMap<>(Property.class);
+
+    /**
+     * The checks that have not started. The properties take turns, so that a limit of time spares
+     * none.
+     */
+    private final Deque<Deque<Check>> waiting = new ArrayDeque<>();
+
     private final Map<Check, Future<CheckResult>> running = new LinkedHashMap<>();
     private final Map<Check, CheckResult> results = new HashMap<>();
     private final Deque<Property> unreported = new ArrayDeque<>();
@@ -69,8 +78,9 @@ final class CheckPool {
         try {
             while (!unreported.isEmpty() && !isStopped.getAsBoolean()) {
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                collectListings(executor);
+                collectListings();
                 collectResults();
+                start(executor);
             }
         } catch (CancellationException outOfTime) {
             return false;
@@ -78,15 +88,31 @@ final class CheckPool {
         return unreported.isEmpty();
     }
 
-    private void collectListings(ExecutorService executor) {
+    private void start(ExecutorService executor) {
+        while (running.size() < jobs && !waiting.isEmpty()) {
+            var turn = waiting.remove();
+            var check = turn.remove();
+            running.put(check, executor.submit(() -> checker.run(check)));
+            if (!turn.isEmpty()) {
+                waiting.add(turn);
+            }
+        }
+    }
+
+    private int remaining() {
+        return running.size() + waiting.stream().mapToInt(Deque::size).sum();
+    }
+
+    private void collectListings() {
         for (var property : List.copyOf(listings.keySet())) {
             var listing = Objects.requireNonNull(listings.get(property));
             if (listing.isDone()) {
                 var listed = Explorer.resultOf(listing);
                 listings.remove(property);
                 checks.put(property, listed);
-                listed.forEach(
-                        check -> running.put(check, executor.submit(() -> checker.run(check))));
+                if (!listed.isEmpty()) {
+                    waiting.addFirst(new ArrayDeque<>(listed));
+                }
             }
         }
     }
@@ -96,7 +122,7 @@ final class CheckPool {
             var result = Explorer.resultOf(ended);
             running.remove(result.check());
             results.put(result.check(), result);
-            progress.checked(result, running.size(), listings.isEmpty() ? estimate() : null);
+            progress.checked(result, remaining(), listings.isEmpty() ? estimate() : null);
         }
         while (!unreported.isEmpty()
                 && checks.containsKey(unreported.peek())
@@ -111,7 +137,7 @@ final class CheckPool {
 
     /** Most checks take one run. */
     private Duration estimate() {
-        return checker.elapsed().dividedBy(checker.runs()).multipliedBy(running.size());
+        return checker.elapsed().dividedBy(checker.runs()).multipliedBy(remaining());
     }
 
     private Stream<CheckResult> resultsOf(Property property) {
@@ -153,5 +179,25 @@ final class CheckPool {
                             : Stream.of(left + " checks of " + property.id());
                 })
                 .toList();
+    }
+
+    /**
+     * Returns the properties among some whose checks were not listed, or of which none has ended.
+     */
+    List<Property> unreached(Set<Property> selected) {
+        return selected.stream()
+                .sorted()
+                .filter(each ->
+                        !checks.containsKey(each)
+                                || (!checks.get(each).isEmpty()
+                                        && resultsOf(each).findAny().isEmpty()))
+                .toList();
+    }
+
+    /** Returns the number of a property's checks; null if they were not listed. */
+    @Nullable Integer count(Property property) {
+        return checks.containsKey(property)
+                ? checks.get(property).size() + checker.overBudget(property)
+                : null;
     }
 }

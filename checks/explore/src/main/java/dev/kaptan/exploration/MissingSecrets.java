@@ -1,8 +1,8 @@
 package dev.kaptan.exploration;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.property.FirstRun;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.state.ObjectState;
 
 import tools.jackson.databind.JsonNode;

@@ -8,7 +8,6 @@ import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.process.OperatorProgram;
-import dev.kaptan.observation.process.OutputTail;
 import dev.kaptan.exploration.process.ProcessTestbeds;
 import dev.kaptan.exploration.property.CheckSelection;
 import dev.kaptan.exploration.property.FirstRun;
@@ -16,11 +15,12 @@ import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
 import dev.kaptan.exploration.property.PropertyRules;
 import dev.kaptan.exploration.property.Subject;
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.ExplorationReport;
 import dev.kaptan.exploration.run.Explorer;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.process.OutputTail;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.service.MonotonicClock;
 
 import org.jspecify.annotations.Nullable;
@@ -140,6 +140,11 @@ public record OperatorExploration(
                             checker.problems(),
                             surroundings.leftOut(),
                             hasChecked(results),
+                            new ExplorationReport.Reach(
+                                    pool.unreached(selection.properties()),
+                                    selection.properties().contains(Property.SURVIVES_FAULTS)
+                                            ? pool.count(Property.SURVIVES_FAULTS)
+                                            : Integer.valueOf(0)),
                             notes,
                             checker.runs(),
                             checker.elapsed(),

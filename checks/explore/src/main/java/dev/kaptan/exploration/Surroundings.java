@@ -1,28 +1,23 @@
 package dev.kaptan.exploration;
 
-import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.property.FirstRun;
 import dev.kaptan.exploration.property.MissingKind;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.manifest.AssumedKind;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.observation.state.NodeRequirements;
 import dev.kaptan.observation.state.ObjectState;
 import dev.kaptan.observation.timeline.ObjectFields;
 
-import io.fabric8.kubernetes.api.Pluralize;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,39 +122,9 @@ record Surroundings(
                 : withObject(secret, name + " exists, with placeholders as values.");
     }
 
-    /** A CRD cannot bring back a removed version of a built-in kind. */
     private Surroundings withCrd(MissingKind missing) {
-        if (!missing.group().contains(".")
-                || BuiltInKinds.kinds().byApiVersion(missing.group() + "/v1", missing.kind())
-                        != null) {
-            return this;
-        }
-        var crd =
-                """
-                apiVersion: apiextensions.k8s.io/v1
-                kind: CustomResourceDefinition
-                metadata: {name: "%1$s.%2$s", annotations: {api-approved.kubernetes.io: unapproved}}
-                spec:
-                  group: "%2$s"
-                  scope: %5$s
-                  names: {kind: "%4$s", plural: "%1$s"}
-                  versions:
-                    - name: "%3$s"
-                      served: true
-                      storage: true
-                      subresources: {status: {}}
-                      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-                """
-                        .formatted(
-                                Pluralize.toPlural(missing.kind().toLowerCase(Locale.ROOT)),
-                                missing.group(),
-                                missing.version(),
-                                missing.kind(),
-                                missing.kind().startsWith("Cluster") ? "Cluster" : "Namespaced");
-        return withObject(
-                Yaml.parseObject(crd.getBytes(StandardCharsets.UTF_8)),
-                "The kind %s in %s/%s exists, without a schema or a controller."
-                        .formatted(missing.kind(), missing.group(), missing.version()));
+        var kind = new AssumedKind(missing.group(), missing.version(), missing.kind());
+        return kind.isPossible() ? withObject(kind.crd(), kind.describe()) : this;
     }
 
     private Surroundings withStorageClassOf(ObjectNode claim, FinalState state) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.exploration.SeededRuns.Run;
 import dev.kaptan.exploration.judge.RunFailure;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.property.FirstRun;
+import dev.kaptan.observation.manifest.Manifest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.manifest.OperatorRelease;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import org.jspecify.annotations.Nullable;

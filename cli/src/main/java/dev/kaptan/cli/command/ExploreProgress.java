@@ -2,15 +2,15 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.exploration.Progress;
-import dev.kaptan.observation.process.OutputTail;
 import dev.kaptan.exploration.property.FirstRun;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.ExplorationReport;
 import dev.kaptan.exploration.report.Finding;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.process.OutputTail;
+import dev.kaptan.observation.report.Baseline;
 
 import org.jspecify.annotations.Nullable;
 

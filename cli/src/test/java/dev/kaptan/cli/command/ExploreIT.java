@@ -376,6 +376,19 @@ class ExploreIT {
                 .toList();
     }
 
+    /** The test ends only in the first run. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aPropertyThatTheTimeDoesNotReachFailsTheExploration() {
+        var result =
+                explore(
+                        "--time=20s --test=mkdir %s || sleep 60".formatted(work.resolve("ran")),
+                        OPERATOR);
+
+        assertThat(result.all()).contains("No result for idle, survives-faults", "faults: 0 of");
+        assertThat(result.exitCode()).isEqualTo(1);
+    }
+
     @Test
     void anOperatorThatFloodsIsStopped() {
         assertThat(explore("--timeout=2m", OPERATOR, "flood").errors())

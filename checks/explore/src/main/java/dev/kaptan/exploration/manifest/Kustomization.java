@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
@@ -9,6 +8,7 @@ import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,8 +1,8 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
+import dev.kaptan.observation.manifest.Manifest;
 
 import java.io.IOException;
 import java.nio.file.Files;

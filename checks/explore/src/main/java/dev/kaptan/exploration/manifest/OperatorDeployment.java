@@ -1,7 +1,7 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ImageReference;
 

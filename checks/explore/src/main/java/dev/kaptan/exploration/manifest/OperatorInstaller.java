@@ -1,12 +1,12 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.service.CpuQuota;
 
 import tools.jackson.databind.node.ObjectNode;

@@ -1,8 +1,8 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

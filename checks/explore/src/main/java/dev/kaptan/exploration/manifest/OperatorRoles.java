@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ObjectNode;

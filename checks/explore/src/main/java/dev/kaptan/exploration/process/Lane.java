@@ -1,7 +1,7 @@
 package dev.kaptan.exploration.process;
 
-import dev.kaptan.observation.process.Sandbox;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
+import dev.kaptan.observation.process.Sandbox;
 
 import org.jspecify.annotations.Nullable;
 

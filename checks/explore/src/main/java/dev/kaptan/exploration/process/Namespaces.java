@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.process;
 
+import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.observation.process.OutputTail;
 import dev.kaptan.observation.process.ProcessTree;
 import dev.kaptan.observation.process.Sandbox;
-import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.service.CpuQuota;
 
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.kaptan.exploration.process;
 
-import dev.kaptan.observation.process.ProcessTree;
 import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.run.OperatorInstance;
 import dev.kaptan.observation.cluster.Poller;
+import dev.kaptan.observation.process.ProcessTree;
 import dev.kaptan.service.MonotonicClock;
 
 import org.jspecify.annotations.Nullable;

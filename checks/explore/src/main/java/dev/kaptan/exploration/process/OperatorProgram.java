@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.process;
 
 import dev.kaptan.observation.process.Sandbox;
+
 import org.jspecify.annotations.Nullable;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,8 @@ public record OperatorProgram(
         if (jobs < 1) {
             throw new IllegalArgumentException("--jobs must be at least 1");
         }
-        Sandbox.requireNoOwnKubeconfig(Stream.concat(command.stream(), Stream.ofNullable(test)).toList());
+        Sandbox.requireNoOwnKubeconfig(
+                Stream.concat(command.stream(), Stream.ofNullable(test)).toList());
     }
 
     /**

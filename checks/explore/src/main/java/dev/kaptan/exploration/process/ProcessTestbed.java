@@ -1,7 +1,5 @@
 package dev.kaptan.exploration.process;
 
-import dev.kaptan.observation.process.OutputTail;
-import dev.kaptan.observation.process.ProcessTree;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
@@ -13,6 +11,8 @@ import dev.kaptan.exploration.run.Testbed;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.gateway.ClusterGateway;
+import dev.kaptan.observation.process.OutputTail;
+import dev.kaptan.observation.process.ProcessTree;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.Cleanups;
 

@@ -1,8 +1,5 @@
 package dev.kaptan.exploration.process;
 
-import dev.kaptan.observation.process.ProcessTree;
-import dev.kaptan.observation.process.Sandbox;
-import dev.kaptan.observation.process.ApiEndpoint;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.judge.RunSettings;
@@ -10,6 +7,9 @@ import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.run.Testbed;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.process.ApiEndpoint;
+import dev.kaptan.observation.process.ProcessTree;
+import dev.kaptan.observation.process.Sandbox;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.DurableFiles;
 

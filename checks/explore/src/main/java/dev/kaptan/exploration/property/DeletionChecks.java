@@ -3,8 +3,8 @@ package dev.kaptan.exploration.property;
 import dev.kaptan.exploration.judge.Goal;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.Step;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.state.Difference;
 
 import java.util.List;

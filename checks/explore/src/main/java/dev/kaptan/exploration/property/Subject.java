@@ -1,8 +1,8 @@
 package dev.kaptan.exploration.property;
 
 import dev.kaptan.exploration.judge.Step;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.exploration.manifest.OperatorManifests;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.state.ObjectState;
 import dev.kaptan.observation.timeline.ObjectFields;
 

@@ -1,13 +1,13 @@
 package dev.kaptan.exploration.report;
 
-import java.util.TreeMap;
-import java.util.List;
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.property.Check;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
+import dev.kaptan.observation.report.Baseline;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
 
 /** A check that has run. */
 public record CheckResult(Check check, Outcome outcome, Duration time) {

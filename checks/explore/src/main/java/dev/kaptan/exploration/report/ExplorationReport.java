@@ -1,11 +1,13 @@
 package dev.kaptan.exploration.report;
 
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.exploration.judge.RunFailure;
-import dev.kaptan.observation.process.OutputTail;
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.exploration.property.Property;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.process.OutputTail;
+import dev.kaptan.observation.report.Baseline;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,15 +33,24 @@ public record ExplorationReport(
         List<String> problems,
         List<String> leftOut,
         boolean hasChecked,
+        Reach reach,
         Map<String, List<String>> notes,
         int runs,
         Duration time,
         Baseline baseline,
         UnaryOperator<String> replayCommand) {
 
+    /**
+     * How far an exploration has come.
+     *
+     * @param unreached the selected properties of which no check has ended
+     * @param faults the number of checks with a fault; null if they were not planned in time
+     */
+    public record Reach(List<Property> unreached, @Nullable Integer faults) {}
+
     /** Returns whether the lack of findings means that the operator handles all samples well. */
     public boolean conclusive() {
-        return hasChecked && problems.isEmpty() && leftOut.isEmpty();
+        return hasChecked && problems.isEmpty() && leftOut.isEmpty() && reach.unreached.isEmpty();
     }
 
     /** Returns the findings that the baseline does not accept. */
@@ -95,8 +106,10 @@ public record ExplorationReport(
     /** Returns a line with the number of findings, checks and runs. */
     String summary() {
         int count = findings().size();
-        int accepted = Finding.of(results.stream().filter(each -> each.isAcceptedBy(baseline)).toList()).size();
-        return "%s%s in %d checks and %d runs (%s)"
+        int accepted =
+                Finding.of(results.stream().filter(each -> each.isAcceptedBy(baseline)).toList())
+                        .size();
+        return "%s%s in %d checks and %d runs (%s); faults: %d of %s"
                 .formatted(
                         count == 0
                                 ? withoutFindings()
@@ -104,12 +117,21 @@ public record ExplorationReport(
                         accepted == 0 ? "" : " besides " + accepted + " that the baseline accepts",
                         results.size(),
                         runs,
-                        GoDuration.format(time));
+                        GoDuration.format(time),
+                        results.stream()
+                                .filter(each -> each.property() == Property.SURVIVES_FAULTS)
+                                .count(),
+                        reach.faults == null ? "an unknown number" : reach.faults);
     }
 
     private String withoutFindings() {
         if (conclusive()) {
             return "No findings";
+        }
+        if (!reach.unreached.isEmpty()) {
+            return "No result for "
+                    + reach.unreached.stream().map(Property::id).collect(Collectors.joining(", "))
+                    + ", and no other findings";
         }
         return hasChecked && problems.isEmpty() ? "No findings for the other samples" : "No result";
     }

@@ -1,11 +1,10 @@
 package dev.kaptan.exploration.report;
 
-import static dev.kaptan.observation.report.HtmlElements.section;
 import static dev.kaptan.observation.report.HtmlElements.element;
+import static dev.kaptan.observation.report.HtmlElements.section;
+
 import dev.kaptan.exploration.property.Outcome;
 import dev.kaptan.observation.timeline.TimelineRenderer;
-
-import java.util.List;
 
 /** One self-contained page with the findings, their timelines and all checks. */
 public final class HtmlReport {
@@ -55,5 +54,4 @@ public final class HtmlReport {
             case Outcome.Failed failed -> "FAILED   " + result.id() + ": " + failed.symptom();
         };
     }
-
 }

@@ -36,5 +36,4 @@ public final class PropertySuites {
                     TestCase.failed(name, time, failed.title(), report.details(result, failed));
         };
     }
-
 }

@@ -6,9 +6,9 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.Step;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.state.FinalState;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 

@@ -1,6 +1,5 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.cluster.pki.X509Certificates;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.manifest.Manifest;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

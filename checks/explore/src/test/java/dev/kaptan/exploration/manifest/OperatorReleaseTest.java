@@ -1,8 +1,9 @@
 package dev.kaptan.exploration.manifest;
 
-import dev.kaptan.observation.manifest.Manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kaptan.observation.manifest.Manifest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

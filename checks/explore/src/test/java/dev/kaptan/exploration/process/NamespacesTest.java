@@ -1,9 +1,9 @@
 package dev.kaptan.exploration.process;
 
-import dev.kaptan.observation.process.Sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.observation.process.Sandbox;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Test;
