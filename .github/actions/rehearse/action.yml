@@ -3,7 +3,7 @@ description: Finds what the upgrade from a Git revision to the checked-out chart
 
 inputs:
   path:
-    description: The chart, kustomization or manifests
+    description: The chart, kustomization or manifests, or . in a repository of Flux or Argo CD
     required: true
   since:
     description: The revision with the old version. The default is the base of a pull request, or the commit before a push

@@ -16,6 +16,7 @@ kind: Secret
 metadata: {name: login}
 stringData:
   password: hunter-{{ .Chart.Version }}
+  session: hunter-{{ randAlpha 8 }}
   {{- if not $new }}
   proxy: hunter-proxy
   {{- end }}

@@ -1,10 +1,11 @@
 package dev.kaptan.rehearsal;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.observation.manifest.Manifest;
-import dev.kaptan.observation.process.ClientProcesses;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.Poller;
+import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.observation.process.ClientProcesses;
 import dev.kaptan.rehearsal.cluster.RehearsalCluster;
 import dev.kaptan.rehearsal.cluster.ToolRequests;
 import dev.kaptan.rehearsal.judge.ClusterState;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +51,12 @@ final class Installer {
     private final KubernetesRelease release;
     private final boolean anyChart;
 
+    /** Tells the discovery caches of clusters apart. */
+    private final String cache = UUID.randomUUID().toString();
+
+    /** What the previous version has applied. */
+    private List<Manifest> applied = List.of();
+
     /**
      * @param anyChart whether the user's options are meant for Helm
      */
@@ -65,17 +74,101 @@ final class Installer {
      *     of its own
      */
     Result apply(Version version) throws IOException, InterruptedException {
-        var command = tools.applyCommand(version, version instanceof Version.Chart == anyChart);
-        var result = run(version, command);
+        var result =
+                switch (version) {
+                    case Version.Chart chart -> upgrade(chart);
+                    case Version.Plain plain -> kubectl(plain, List.of("apply", "--recursive"));
+                    case Version.Synced synced ->
+                            new Syncer(this, cluster, tools).sync(synced, applied);
+                    case Version.Uninstalled gone ->
+                            run(
+                                    gone,
+                                    List.of(
+                                            tools.settings().helm(),
+                                            "uninstall",
+                                            tools.settings().release()));
+                };
+        var postponed = new HashSet<ObjectRef>();
+        if (!result.attempt.succeeded()) {
+            cluster.index(applied)
+                    .forEach((ref, old) -> {
+                        if (!result.manifests.containsKey(ref) && prunes(version, old)) {
+                            postponed.add(ref);
+                        }
+                    });
+        }
+        applied = List.copyOf(result.manifests.values());
+        return new Result(
+                new Transition.Attempt(
+                        result.attempt.succeeded(), result.attempt.rejections(), postponed),
+                result.manifests);
+    }
+
+    private static boolean prunes(Version version, Manifest old) {
+        return version instanceof Version.Synced synced
+                ? synced.policy().prunes(old.object())
+                : version instanceof Version.Chart
+                        && !old.source().equals(Transition.CRD_FOLDER)
+                        && !ClusterState.isHook(old.object())
+                        && !Json.text(
+                                        old.object(),
+                                        "metadata",
+                                        "annotations",
+                                        "helm.sh/resource-policy")
+                                .equals("keep");
+    }
+
+    private Result upgrade(Version.Chart chart) throws IOException, InterruptedException {
+        var crds =
+                chart.crds().stream()
+                        .filter(each ->
+                                chart.crdPolicy() == Version.CrdPolicy.REPLACE
+                                        || (chart.crdPolicy() == Version.CrdPolicy.CREATE
+                                                && cluster.live(each) == null))
+                        .toList();
+        if (!applied.isEmpty() && !crds.isEmpty()) {
+            var result =
+                    kubectl(
+                            new Version.Plain(
+                                    chart.label(),
+                                    tools.write(crds.stream().map(Manifest::object).toList()),
+                                    crds),
+                            List.of("apply", "--server-side", "--force-conflicts"));
+            if (!result.attempt.succeeded()) {
+                return new Result(result.attempt, cluster.index(applied));
+            }
+        }
+        while (true) {
+            var result = run(chart, tools.upgradeCommand(chart));
+            if (result.attempt.succeeded()
+                    || !cluster.assumeKinds(List.copyOf(result.manifests.values()))) {
+                return result;
+            }
+        }
+    }
+
+    /**
+     * Runs kubectl on manifests. The user's options go to {@code apply}, unless they are Helm's.
+     */
+    Result kubectl(Version.Plain plain, List<String> arguments)
+            throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(tools.settings().kubectl()));
+        command.addAll(arguments);
+        command.addAll(List.of("--filename", plain.path().toString()));
+        if (!anyChart && arguments.contains("apply")) {
+            command.addAll(tools.settings().options());
+        }
+        cluster.assumeKinds(plain.manifests());
+        var result = run(plain, command);
         // kubectl does not wait for the CRDs and namespaces that it creates, so people apply twice.
-        return version instanceof Version.Plain
+        return arguments.contains("apply")
                         && result.attempt.rejections().stream()
                                 .anyMatch(each ->
                                         each.message()
                                                 .matches(
                                                         "no matches for kind.*|namespaces .* not"
                                                                 + " found"))
-                ? run(version, command)
+                ? run(plain, command)
                 : result;
     }
 
@@ -89,14 +182,16 @@ final class Installer {
         var requests =
                 cluster.newToolRequests(
                         tools.settings().release(),
-                        version instanceof Version.Plain plain ? plain.manifests() : null);
+                        version instanceof Version.Plain plain
+                                ? plain.manifests()
+                                : version instanceof Version.Chart ? null : List.of());
         ToolOutput output;
         try (var tool =
                 tools.start(
                         command,
                         cluster.handler(
-                                version instanceof Version.Chart ? "helm" : "kubectl", requests),
-                        release.toString())) {
+                                version instanceof Version.Plain ? "kubectl" : "helm", requests),
+                        cache)) {
             output = await(tool, requests, command.getFirst());
         }
         var manifests = requests.manifests();
@@ -107,15 +202,20 @@ final class Installer {
             rejections.addAll(output.rejections());
         }
         if (version instanceof Version.Chart chart) {
-            var own = manifests == null ? tools.render(chart, release.gitVersion()) : manifests;
-            if (own == null && output != null && rejections.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "%s does not render: %s".formatted(version.label(), output.error()));
+            var refusal = new ObjectRef("helm.sh", "Release", "", tools.settings().release());
+            if (output != null
+                    && failed
+                    && ToolOutput.wantedKinds(output.error()).stream()
+                            .anyMatch(each -> cluster.assume(each, refusal))) {
+                return run(version, command);
             }
             manifests =
                     Stream.concat(
                                     chart.crds().stream(),
-                                    Objects.requireNonNullElse(own, List.<Manifest>of()).stream())
+                                    (manifests != null
+                                                    ? manifests
+                                                    : rendered(chart, output, rejections))
+                                            .stream())
                             .toList();
         }
         var index = cluster.index(Objects.requireNonNull(manifests));
@@ -130,6 +230,23 @@ final class Installer {
                         output != null && !failed,
                         rejections.stream().map(each -> placed(each, index)).toList()),
                 index);
+    }
+
+    /** Returns the manifests of a chart whose release Helm has not stored. */
+    private List<Manifest> rendered(
+            Version.Chart chart, @Nullable ToolOutput output, List<Transition.Rejection> rejections)
+            throws IOException, InterruptedException {
+        try {
+            return tools.render(chart, release.gitVersion());
+        } catch (IllegalArgumentException failed) {
+            if (output != null
+                    && rejections.isEmpty()
+                    && (applied.isEmpty() || !output.refusesValues())) {
+                throw new IllegalArgumentException(
+                        "%s does not render: %s".formatted(chart.label(), output.error()), failed);
+            }
+            return applied;
+        }
     }
 
     /** A chart may refuse an upgrade itself. Any other failure is no verdict on the version. */

@@ -1,22 +1,22 @@
 package dev.kaptan.rehearsal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.observation.timeline.TimelineEntry;
 import dev.kaptan.observation.timeline.TimelineRenderer;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
 import dev.kaptan.rehearsal.cluster.RehearsalCluster;
 import dev.kaptan.rehearsal.judge.ClusterState;
 import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.judge.Provenance;
 import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.judge.Transition;
 import dev.kaptan.rehearsal.judge.UpgradeFinding;
 import dev.kaptan.rehearsal.judge.UpgradeJudge;
 import dev.kaptan.rehearsal.report.RehearsalReport;
-import dev.kaptan.rehearsal.tool.HelmRelease;
+import dev.kaptan.rehearsal.tool.ChartProbe;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
 
@@ -32,12 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 
 /** The steps of a rehearsal on one cluster. */
 final class RehearsalRun implements AutoCloseable {
 
-    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final int MAX_TIMELINE_ENTRIES = 2_000;
 
     /**
@@ -45,13 +44,17 @@ final class RehearsalRun implements AutoCloseable {
      *
      * @param old null for an install, or if the cluster has the old version already
      * @param next null if only an operator changes
+     * @param release its name in a GitOps repository; empty otherwise
+     * @param neighbors objects of other releases that refer to this one
      */
     record Plan(
             @Nullable Version old,
             @Nullable Version next,
             @Nullable OperatorUpgrade operator,
             ClusterSetup setup,
-            boolean rollback) {}
+            boolean rollback,
+            String release,
+            List<Manifest> neighbors) {}
 
     private final Plan plan;
     private final Tools tools;
@@ -59,11 +62,18 @@ final class RehearsalRun implements AutoCloseable {
     private final SecretValues secrets;
     private final RehearsalCluster cluster;
     private final Installer installer;
-    private final Map<String, List<String>> notes = new LinkedHashMap<>();
+    private final CoverageNotes coverage;
+    private final InstalledVersion installed;
     private @Nullable RunningOperator operator;
 
-    RehearsalRun(Plan plan, Tools tools, KubernetesRelease release, SecretValues secrets) {
+    private RehearsalRun(
+            Plan plan,
+            Tools tools,
+            KubernetesRelease release,
+            SecretValues secrets,
+            CoverageNotes coverage) {
         this.plan = plan;
+        this.coverage = coverage;
         this.tools = tools;
         this.release = release;
         this.secrets = secrets;
@@ -76,19 +86,41 @@ final class RehearsalRun implements AutoCloseable {
                         tools,
                         release,
                         plan.old() instanceof Version.Chart
-                                || plan.next() instanceof Version.Chart);
+                                || plan.next() instanceof Version.Chart
+                                || !plan.release().isEmpty());
+        installed = new InstalledVersion(cluster, tools.settings(), plan.setup(), coverage);
     }
 
     /**
+     * Rehearses a plan on a new cluster.
+     *
+     * @param namesVersion whether an error names the Kubernetes version
      * @throws IllegalArgumentException if there is nothing to judge, as when the old version does
      *     not install
      */
-    RehearsalReport.Run perform() throws IOException, InterruptedException {
+    static RehearsalReport.Run perform(
+            Plan plan,
+            Tools tools,
+            KubernetesRelease release,
+            boolean namesVersion,
+            CoverageNotes coverage)
+            throws IOException, InterruptedException {
+        var secrets = new SecretValues();
+        try (var run = new RehearsalRun(plan, tools, release, secrets, coverage)) {
+            return run.perform();
+        } catch (IllegalArgumentException failure) {
+            // Without the cause, whose message is not redacted.
+            throw new IllegalArgumentException(
+                    (namesVersion ? "on Kubernetes " + release + ", " : "")
+                            + secrets.redact(String.valueOf(failure.getMessage())));
+        }
+    }
+
+    private RehearsalReport.Run perform() throws IOException, InterruptedException {
         var manifests = installOld();
         var healthy = exercise(plan.setup().isCopy());
         cluster.setRunning(false);
-        notes.put("Not ready before the upgrade either", UpgradeJudge.unready(healthy));
-        var stored = currentRelease();
+        var stored = installed.currentRelease();
         long start = cluster.timeline().position();
         var next = plan.next();
         var upgrade =
@@ -97,7 +129,8 @@ final class RehearsalRun implements AutoCloseable {
                         manifests,
                         "new operator",
                         OperatorUpgrade::newCommand,
-                        next == null ? null : () -> installer.apply(next));
+                        next == null ? null : () -> installer.apply(next),
+                        after -> provenance(plan.old(), next, manifests, after));
         var findings = judge(upgrade);
         if (!upgrade.attempt().succeeded() && findings.stream().allMatch(UpgradeFinding::warning)) {
             throw new IllegalArgumentException(
@@ -105,31 +138,47 @@ final class RehearsalRun implements AutoCloseable {
                             + String.join("; ", UpgradeJudge.unready(upgrade.after().state())));
         }
         var rollback = plan.rollback() ? rollBack(upgrade, stored) : List.<UpgradeFinding>of();
-        if (next instanceof Version.Plain) {
-            notes.put(
-                    "Left behind, because kubectl apply deletes nothing",
-                    manifests.keySet().stream()
-                            .filter(each ->
-                                    !upgrade.after().manifests().containsKey(each)
-                                            && upgrade.after().state().get(each) != null)
-                            .map(ObjectRef::toString)
-                            .toList());
-        }
-        notes.put("Assumed", List.copyOf(cluster.assumptions().keySet()));
-        notes.put("Skipped, because no Pod really runs", cluster.skippedWebhooks());
-        notes.put("Could not be created", cluster.refusedObjects());
-        notes.replaceAll((heading, lines) -> lines.stream().map(secrets::redact).toList());
         var entries =
                 cluster.timeline().since(start).stream()
                         .limit(MAX_TIMELINE_ENTRIES)
                         .map(RehearsalRun::withoutSecrets)
                         .toList();
         return new RehearsalReport.Run(
-                release.toString(),
+                new RehearsalReport.Target(
+                        plan.release(),
+                        tools.settings().namespace(),
+                        Version.chartOf(next) != null,
+                        release.toString()),
                 findings,
                 rollback,
-                notes,
-                () -> secrets.redact(TimelineRenderer.rows(entries)));
+                coverage.of(upgrade, cluster, secrets),
+                timeline(entries, secrets));
+    }
+
+    /** The result holds on to no cluster. */
+    private static Supplier<String> timeline(List<TimelineEntry> entries, SecretValues secrets) {
+        return () -> TimelineRenderer.rows(entries, secrets::redact);
+    }
+
+    /** Manifests in a GitOps repository are the user's own. Others may be a vendor's. */
+    private Provenance provenance(
+            @Nullable Version old,
+            @Nullable Version next,
+            Map<ObjectRef, Manifest> before,
+            Map<ObjectRef, Manifest> after)
+            throws IOException, InterruptedException {
+        var chart = Version.chartOf(next);
+        if (chart == null) {
+            return plan.release().isEmpty()
+                    ? Provenance.UNKNOWN
+                    : Provenance.by(Provenance.Author.USER);
+        }
+        if (Version.chartOf(old) == null && !before.isEmpty() && !chart.values().isEmpty()) {
+            coverage.assume(
+                    "The new chart reads your values. Name the old chart too to check that.");
+        }
+        return new ChartProbe(tools, release.gitVersion())
+                .examine(Version.chartOf(old), chart, before, after);
     }
 
     private static TimelineEntry withoutSecrets(TimelineEntry entry) {
@@ -149,7 +198,7 @@ final class RehearsalRun implements AutoCloseable {
 
     private List<UpgradeFinding> judge(Transition transition) {
         return UpgradeJudge.judge(transition).stream()
-                .map(each -> each.mapCause(secrets::redact))
+                .map(each -> each.mapLines(secrets::redact))
                 .toList();
     }
 
@@ -162,7 +211,10 @@ final class RehearsalRun implements AutoCloseable {
             cluster.settle();
         }
         var manifests =
-                old == null ? installedManifests() : requireInstalled(old, installer.apply(old));
+                old == null
+                        ? installed.manifests(plan.next())
+                        : requireInstalled(old, installer.apply(old));
+        cluster.restore(plan.neighbors());
         if (operators != null) {
             operator =
                     new RunningOperator(
@@ -197,89 +249,6 @@ final class RehearsalRun implements AutoCloseable {
                                         : ""));
     }
 
-    /** Returns what the user has last applied to the cluster of which this is a copy. */
-    private Map<ObjectRef, Manifest> installedManifests() {
-        if (plan.next() instanceof Version.Chart chart) {
-            var stored = currentRelease();
-            if (stored != null
-                    && cluster.state().ofKind(ObjectRef.CRD).isEmpty()
-                    && !chart.crds().isEmpty()) {
-                cluster.add(chart.crds());
-                notes.put(
-                        "Not compared",
-                        List.of("The copy has no CRDs, so it got those of the new chart."));
-            }
-            if (stored == null && plan.setup().isCopy()) {
-                requireNoOtherRelease();
-                notes.put(
-                        "Rehearsed as an install",
-                        List.of(
-                                "The cluster has no Secret of the release %s in the namespace %s."
-                                        .formatted(
-                                                tools.settings().release(),
-                                                tools.settings().namespace())));
-            }
-            return stored == null ? Map.of() : cluster.index(HelmRelease.manifests(stored));
-        }
-        var applied = new ArrayList<Manifest>();
-        if (plan.next() instanceof Version.Plain next) {
-            var state = cluster.state();
-            for (var ref : cluster.index(next.manifests()).keySet()) {
-                var live = state.get(ref);
-                var text =
-                        live == null
-                                ? ""
-                                : Json.text(live, "metadata", "annotations", LAST_APPLIED);
-                if (!text.isEmpty()) {
-                    applied.add(new Manifest(LAST_APPLIED, Json.parseObject(text.getBytes(UTF_8))));
-                }
-            }
-        }
-        return cluster.index(applied);
-    }
-
-    /** A second release beside the user's would look safe. */
-    private void requireNoOtherRelease() {
-        var others =
-                cluster.state().ofKind("Secret").stream()
-                        .filter(each ->
-                                Json.text(each, "metadata", "labels", "owner").equals("helm"))
-                        .map(each ->
-                                "--release %s -n %s"
-                                        .formatted(
-                                                Json.text(each, "metadata", "labels", "name"),
-                                                ObjectRef.of(each).namespace()))
-                        .distinct()
-                        .toList();
-        if (!others.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the cluster has no deployed release %s in the namespace %s; name one: %s"
-                            .formatted(
-                                    tools.settings().release(),
-                                    tools.settings().namespace(),
-                                    String.join(", ", others)));
-        }
-    }
-
-    /** Returns the Secret of the revision that is deployed, or null. */
-    private @Nullable ObjectNode currentRelease() {
-        var settings = tools.settings();
-        return cluster.state().ofKind("Secret").stream()
-                .filter(each ->
-                        ObjectRef.of(each).namespace().equals(settings.namespace())
-                                && ObjectRef.of(each)
-                                        .name()
-                                        .matches(
-                                                Pattern.quote(
-                                                                HelmRelease.secretPrefix(
-                                                                        settings.release()))
-                                                        + "\\d+")
-                                && Json.text(each, "metadata", "labels", "status")
-                                        .equals("deployed"))
-                .findFirst()
-                .orElse(null);
-    }
-
     private List<UpgradeFinding> rollBack(Transition upgrade, @Nullable ObjectNode stored)
             throws IOException, InterruptedException {
         var old = plan.old();
@@ -293,7 +262,12 @@ final class RehearsalRun implements AutoCloseable {
                     () ->
                             installer.rollBack(
                                     new Version.Chart(
-                                            chart.label(), chart.path(), chart.values(), List.of()),
+                                            chart.label(),
+                                            chart.path(),
+                                            chart.values(),
+                                            List.of(),
+                                            List.of(),
+                                            Version.CrdPolicy.SKIP),
                                     revision);
         }
         return judge(
@@ -302,12 +276,22 @@ final class RehearsalRun implements AutoCloseable {
                         upgrade.after().manifests(),
                         "old operator",
                         OperatorUpgrade::oldCommand,
-                        step));
+                        step,
+                        after ->
+                                new Provenance(
+                                        Provenance.Author.UNKNOWN,
+                                        upgrade.provenance().generated(),
+                                        List.of())));
     }
 
     @FunctionalInterface
     private interface Step {
         Installer.Result run() throws IOException, InterruptedException;
+    }
+
+    @FunctionalInterface
+    private interface Probe {
+        Provenance examine(Map<ObjectRef, Manifest> after) throws IOException, InterruptedException;
     }
 
     /**
@@ -318,9 +302,10 @@ final class RehearsalRun implements AutoCloseable {
             Map<ObjectRef, Manifest> manifests,
             String operatorName,
             Function<OperatorUpgrade, String> command,
-            @Nullable Step step)
+            @Nullable Step step,
+            Probe probe)
             throws IOException, InterruptedException {
-        var before = side(manifests, (ref, manifest) -> !ref.is(ObjectRef.CRD));
+        var before = side(manifests, Map.of(), (ref, manifest) -> !ref.is(ObjectRef.CRD));
         var assumed = cluster.assumptions().keySet();
         cluster.takeChanges();
         stopOperator();
@@ -343,6 +328,7 @@ final class RehearsalRun implements AutoCloseable {
         var after =
                 side(
                         result.manifests(),
+                        manifests,
                         (ref, manifest) -> {
                             var old = manifests.get(ref);
                             return (old == null || !old.object().equals(manifest.object()))
@@ -368,22 +354,36 @@ final class RehearsalRun implements AutoCloseable {
                 after,
                 replaced,
                 added,
+                probe.examine(result.manifests()),
                 operators != null);
     }
 
     private Transition.Side side(
-            Map<ObjectRef, Manifest> manifests, BiPredicate<ObjectRef, Manifest> compared) {
+            Map<ObjectRef, Manifest> manifests,
+            Map<ObjectRef, Manifest> earlier,
+            BiPredicate<ObjectRef, Manifest> compared) {
         var installs = new HashMap<ObjectRef, Transition.Comparison>();
         manifests.forEach((ref, manifest) -> {
             var comparison =
                     !ClusterState.isHook(manifest.object()) && compared.test(ref, manifest)
-                            ? cluster.compare(ref, manifest)
+                            ? cluster.compare(
+                                    ref,
+                                    manifest,
+                                    !ref.is(ObjectRef.CRD)
+                                            && dropsFields(earlier.get(ref), manifest))
                             : null;
             if (comparison != null) {
                 installs.put(ref, comparison);
             }
         });
         return new Transition.Side(manifests, cluster.stateWithEvents(), installs);
+    }
+
+    private static boolean dropsFields(@Nullable Manifest old, Manifest next) {
+        return old != null
+                && !ObjectFields.of(next.object())
+                        .keySet()
+                        .containsAll(ObjectFields.of(old.object()).keySet());
     }
 
     /** Runs each CronJob once, replaces all Pods if asked to, and returns the state after that. */

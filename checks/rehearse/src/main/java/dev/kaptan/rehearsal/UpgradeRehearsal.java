@@ -3,11 +3,12 @@ package dev.kaptan.rehearsal;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.observation.manifest.Manifest;
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
-import dev.kaptan.rehearsal.judge.SecretValues;
+import dev.kaptan.rehearsal.gitops.RepositoryChanges;
 import dev.kaptan.rehearsal.report.RehearsalReport;
+import dev.kaptan.rehearsal.tool.Charts;
 import dev.kaptan.rehearsal.tool.ManifestDocuments;
+import dev.kaptan.rehearsal.tool.SourceTree;
 import dev.kaptan.rehearsal.tool.ToolSettings;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
@@ -21,23 +22,48 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What {@code kaptan rehearse} does: it installs the old version on a new cluster in memory with
  * the user's Helm or kubectl, upgrades it, and judges what has happened.
  *
- * @param versions the old and the new version, or only the new one. With an operator, a single
- *     version stays as it is, and none is needed
- * @param since the Git revision that has the old version of the single path; null for none
  * @param rollback whether to rehearse the way back too
  */
 public record UpgradeRehearsal(
-        List<String> versions,
-        @Nullable String since,
+        Versions versions,
         ToolSettings settings,
         ClusterOptions cluster,
         @Nullable OperatorUpgrade operator,
         boolean rollback) {
+
+    /**
+     * What is compared.
+     *
+     * @param names the old and the new version, or only the new one. With an operator, a single
+     *     version stays as it is, and none is needed
+     * @param since the Git revision that has the old version of the single path; null for none
+     * @param oldValues files that only the old chart gets. With them, a single chart is both
+     *     versions
+     */
+    public record Versions(
+            List<String> names,
+            @Nullable String since,
+            List<Path> oldValues,
+            List<Path> newValues) {
+
+        /**
+         * @throws IllegalArgumentException if the number of names does not fit
+         */
+        public Versions {
+            names = List.copyOf(names);
+            if (since != null && names.size() != 1) {
+                throw new IllegalArgumentException(
+                        "--since takes one path, whose old version it reads from Git");
+            }
+        }
+    }
 
     /**
      * The clusters of the rehearsal.
@@ -56,13 +82,13 @@ public record UpgradeRehearsal(
                 objects.addAll(ManifestDocuments.read(path, path.toString()));
             }
             if (from == null || isBinary(from)) {
-                return new ClusterSetup(nodes, from, List.of(), objects);
+                return new ClusterSetup(nodes, from, List.of(), objects, Set.of());
             }
             var exported = ManifestDocuments.read(from, from.toString());
             if (exported.isEmpty()) {
                 throw new IllegalArgumentException(from + " has no objects");
             }
-            return new ClusterSetup(nodes, null, exported, objects);
+            return new ClusterSetup(nodes, null, exported, objects, Set.of());
         }
 
         private static boolean isBinary(Path file) throws IOException {
@@ -80,12 +106,7 @@ public record UpgradeRehearsal(
      * @throws IllegalArgumentException if the number of versions does not fit the other arguments
      */
     public UpgradeRehearsal {
-        versions = List.copyOf(versions);
-        if (since != null && versions.size() != 1) {
-            throw new IllegalArgumentException(
-                    "--since takes one path, whose old version it reads from Git");
-        }
-        if (versions.size() > 2 || (versions.isEmpty() && operator == null)) {
+        if (versions.names.size() > 2 || (versions.names.isEmpty() && operator == null)) {
             throw new IllegalArgumentException(
                     "name the old and the new version, or only one to rehearse its install; Helm's"
                             + " options go after --");
@@ -95,55 +116,119 @@ public record UpgradeRehearsal(
     /**
      * Runs the rehearsal. No process and no temporary file is left when it returns.
      *
-     * @throws IllegalArgumentException if it cannot judge, as when a chart does not render
+     * @throws IllegalArgumentException if it cannot judge, as when a chart does not render. In a
+     *     GitOps repository, such a release is left out instead
      */
-    public RehearsalReport run(Baseline baseline) throws IOException, InterruptedException {
-        var secrets = new SecretValues();
+    public RehearsalReport run(RehearsalReport.Policy policy)
+            throws IOException, InterruptedException {
         var setup = cluster.read();
+        var releases = cluster.releases.stream().distinct().toList();
         // The first cluster needs them. Meanwhile, this thread opens the port and reads the
         // versions.
         Thread.ofPlatform().daemon().name("load-kinds").start(BuiltInKinds::kinds);
-        try (var tools = new Tools(settings, operator != null)) {
+        try (var tools = Tools.open(settings, operator != null)) {
+            var changes = operator == null ? repositoryChanges(tools) : null;
+            if (changes != null) {
+                if (Stream.of(
+                                settings.values(),
+                                settings.assignments(),
+                                versions.oldValues,
+                                versions.newValues)
+                        .anyMatch(each -> !each.isEmpty())) {
+                    throw new IllegalArgumentException(
+                            "a GitOps repository has its own values: leave out --values and --set");
+                }
+                return new RehearsalReport(
+                        repositorySubject(),
+                        new RepositoryRehearsal(tools, setup, rollback).run(changes, releases),
+                        policy);
+            }
             var plan = plan(new VersionResolver(tools), setup);
             var runs = new ArrayList<RehearsalReport.Run>();
-            for (var release : cluster.releases.stream().distinct().toList()) {
-                try (var run = new RehearsalRun(plan, tools, release, secrets)) {
-                    runs.add(run.perform());
-                } catch (IllegalArgumentException failure) {
-                    // Without the cause, whose message is not redacted.
-                    throw new IllegalArgumentException(
-                            (cluster.releases.size() > 1 ? "on Kubernetes " + release + ", " : "")
-                                    + secrets.redact(String.valueOf(failure.getMessage())));
-                }
+            for (var release : releases) {
+                runs.add(
+                        RehearsalRun.perform(
+                                plan, tools, release, releases.size() > 1, new CoverageNotes()));
             }
-            return new RehearsalReport(subject(plan), settings.namespace(), runs, baseline);
+            return new RehearsalReport(subject(plan), runs, policy);
         }
+    }
+
+    /** Returns null unless the versions are folders with the objects of Flux or Argo CD. */
+    private @Nullable RepositoryChanges repositoryChanges(Tools tools)
+            throws IOException, InterruptedException {
+        var paths = versions.names.stream().map(Path::of).toList();
+        var since = versions.since;
+        var version = cluster.releases.getFirst().gitVersion();
+        if (since != null && Files.exists(paths.getFirst()) && !Charts.isChart(paths.getFirst())) {
+            var path = paths.getFirst().toRealPath();
+            var tree = SourceTree.of(path, tools);
+            return RepositoryChanges.between(
+                    tree.at(since, tools), tree, tree.root().relativize(path), tools, version);
+        }
+        if (!paths.stream().allMatch(each -> Files.isDirectory(each) && !Charts.isChart(each))) {
+            return null;
+        }
+        var old =
+                paths.size() == 2
+                        ? paths.getFirst().toRealPath()
+                        : Files.createDirectory(tools.newPath("empty"));
+        return RepositoryChanges.between(
+                new SourceTree(old),
+                new SourceTree(paths.getLast().toRealPath()),
+                Path.of(""),
+                tools,
+                version);
+    }
+
+    private String repositorySubject() {
+        return "the changes %s"
+                .formatted(
+                        versions.since != null
+                                ? "to %s since %s"
+                                        .formatted(versions.names.getFirst(), versions.since)
+                                : versions.names.size() == 2
+                                        ? "from %s to %s"
+                                                .formatted(
+                                                        versions.names.getFirst(),
+                                                        versions.names.getLast())
+                                        : "that install " + versions.names.getFirst());
     }
 
     private RehearsalRun.Plan plan(VersionResolver resolver, ClusterSetup setup)
             throws IOException, InterruptedException {
+        var names = versions.names;
+        var since = versions.since;
         var old =
                 since != null
-                        ? resolver.resolve(versions.getFirst(), since)
-                        : versions.size() == 2 ? resolver.resolve(versions.getFirst()) : null;
-        var next = versions.isEmpty() ? null : resolver.resolve(versions.getLast());
+                        ? resolver.resolve(names.getFirst(), since)
+                        : names.size() == 2 || (names.size() == 1 && !versions.oldValues.isEmpty())
+                                ? resolver.resolve(names.getFirst())
+                                : null;
+        old = old == null ? null : VersionResolver.withValues(old, versions.oldValues);
+        var next =
+                names.isEmpty()
+                        ? null
+                        : VersionResolver.withValues(
+                                resolver.resolve(names.getLast()), versions.newValues);
         if (!(old instanceof Version.Chart)
                 && !(next instanceof Version.Chart)
                 && !(settings.values().isEmpty() && settings.assignments().isEmpty())) {
             throw new IllegalArgumentException("--values and --set need a chart");
         }
         if (operator != null && old == null) {
-            return new RehearsalRun.Plan(next, null, operator, setup, rollback);
+            return new RehearsalRun.Plan(next, null, operator, setup, rollback, "", List.of());
         }
         boolean reversible =
                 next instanceof Version.Chart
                         ? old instanceof Version.Chart || (old == null && setup.isCopy())
-                        : old instanceof Version.Plain;
+                        : old != null && !(old instanceof Version.Chart);
         if (rollback && !reversible && (since == null || old != null)) {
             throw new IllegalArgumentException(
                     "--rollback needs an old version of the same type as the new one");
         }
-        return new RehearsalRun.Plan(old, next, operator, setup, rollback && reversible);
+        return new RehearsalRun.Plan(
+                old, next, operator, setup, rollback && reversible, "", List.of());
     }
 
     private String subject(RehearsalRun.Plan plan) {

@@ -2,8 +2,8 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.exploration.manifest.ManifestFiles;
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.rehearsal.OperatorUpgrade;
 import dev.kaptan.rehearsal.UpgradeRehearsal;
 import dev.kaptan.rehearsal.report.RehearsalRenderer;
@@ -37,17 +37,26 @@ import java.util.function.Function;
         description = {
             "Find what an upgrade breaks, without a cluster. Installs the old version on a cluster"
                     + " in memory with your helm or kubectl, and upgrades it.",
-            "Exits with 0 if the upgrade is safe, with 2 with findings, and with 1 if it cannot be"
-                    + " judged."
+            "Exits with 0 if the upgrade is safe, with 2 with findings, and with 1 if a change was"
+                    + " left out or cannot be judged."
         },
         footer = {
             "  kaptan rehearse app-1.0.0.tgz charts/app --values production.yaml",
             "  kaptan rehearse --since origin/main charts/app -- --server-side=false",
+            "  kaptan rehearse --since origin/main .",
             "  kaptan rehearse --from cluster.yaml overlays/production"
         })
 final class RehearseCommand implements Callable<Integer> {
 
     private static final int FINDINGS = 2;
+    private static final Map<String, Function<RehearsalReport, String>> FORMATS =
+            Map.of(
+                    "report.html",
+                    RehearsalRenderer::html,
+                    "report.md",
+                    RehearsalRenderer::markdown,
+                    "junit.xml",
+                    RehearsalRenderer::junitXml);
     private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -56,8 +65,9 @@ final class RehearseCommand implements Callable<Integer> {
             paramLabel = "VERSION",
             description =
                     "The old and the new version, or only the new one. Each is a chart (a folder,"
-                        + " an archive or REPO/NAME@VERSION), a kustomization or manifests. Options"
-                        + " for helm upgrade or kubectl apply follow after --")
+                            + " an archive or REPO/NAME@VERSION), a kustomization, manifests, or a"
+                            + " repository of Flux or Argo CD. Options for helm upgrade or kubectl"
+                            + " apply follow after --")
     private List<String> arguments = new ArrayList<>();
 
     @Option(
@@ -83,6 +93,18 @@ final class RehearseCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Values for both charts")
     private List<Path> values = new ArrayList<>();
+
+    @Option(
+            names = "--old-values",
+            paramLabel = "FILE",
+            description = "Values for the old chart only")
+    private List<Path> oldValues = new ArrayList<>();
+
+    @Option(
+            names = "--new-values",
+            paramLabel = "FILE",
+            description = "Values for the new chart only")
+    private List<Path> newValues = new ArrayList<>();
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A value for both charts")
     private List<String> assignments = new ArrayList<>();
@@ -160,6 +182,13 @@ final class RehearseCommand implements Callable<Integer> {
             description = "Accept the findings that this file lists")
     private @Nullable Path baseline;
 
+    @Option(
+            names = "--fail-on",
+            paramLabel = "VERDICT",
+            split = ",",
+            description = "Also fail for the warnings with these verdicts, or with warning for all")
+    private List<String> failOn = new ArrayList<>();
+
     @Option(names = "--update-baseline", description = "Write all findings to that file")
     private boolean updateBaseline;
 
@@ -198,40 +227,50 @@ final class RehearseCommand implements Callable<Integer> {
         if (updateBaseline && baseline == null) {
             throw new IllegalArgumentException("--update-baseline needs --baseline FILE");
         }
-        Map<String, Function<RehearsalReport, String>> formats =
-                Map.of(
-                        "report.html",
-                        RehearsalRenderer::html,
-                        "report.md",
-                        RehearsalRenderer::markdown,
-                        "junit.xml",
-                        RehearsalRenderer::junitXml);
         var directory = reports;
         if (directory != null) {
-            for (var name : formats.keySet()) {
+            for (var name : FORMATS.keySet()) {
                 Files.deleteIfExists(Files.createDirectories(directory).resolve(name));
             }
         }
-        var report =
-                rehearsal()
-                        .run(
-                                baseline == null || updateBaseline
-                                        ? Baseline.NONE
-                                        : Baseline.parse(Files.readString(baseline)));
+        RehearsalReport report;
+        try {
+            var accepted =
+                    baseline == null || updateBaseline
+                            ? Baseline.NONE
+                            : Baseline.parse(Files.readString(baseline));
+            report = rehearsal().run(RehearsalReport.Policy.of(accepted, failOn));
+        } catch (IOException | IllegalArgumentException failure) {
+            write(
+                    RehearsalReport.ofFailure(
+                            failure instanceof IOException
+                                    ? failure.toString()
+                                    : String.valueOf(failure.getMessage())));
+            throw failure;
+        }
         var out = spec.commandLine().getOut();
         out.println(RehearsalRenderer.text(report));
         out.flush();
+        write(report);
+        if (updateBaseline && baseline != null) {
+            ExploreCommand.write(baseline, report.asBaseline());
+            return report.leftOut().isEmpty() ? 0 : 1;
+        }
+        return switch (report.outcome()) {
+            case SAFE -> 0;
+            case INCOMPLETE -> 1;
+            case BROKEN -> FINDINGS;
+        };
+    }
+
+    private void write(RehearsalReport report) throws IOException {
+        var directory = reports;
         if (directory != null) {
-            for (var format : formats.entrySet()) {
+            for (var format : FORMATS.entrySet()) {
                 ExploreCommand.write(
                         directory.resolve(format.getKey()), format.getValue().apply(report));
             }
         }
-        if (updateBaseline && baseline != null) {
-            ExploreCommand.write(baseline, report.asBaseline());
-            return 0;
-        }
-        return report.isSafe() ? 0 : FINDINGS;
     }
 
     private UpgradeRehearsal rehearsal() throws IOException {
@@ -242,8 +281,8 @@ final class RehearseCommand implements Callable<Integer> {
                         0,
                         arguments.size() - (separator < 0 ? 0 : original.size() - separator - 1));
         return new UpgradeRehearsal(
-                arguments.subList(0, versions),
-                since,
+                new UpgradeRehearsal.Versions(
+                        arguments.subList(0, versions), since, oldValues, newValues),
                 new ToolSettings(
                         helm,
                         kubectl,

@@ -1,45 +1,23 @@
 package dev.kaptan.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.testing.ExternalCommand;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
 
-/** Rehearses upgrades with the real Helm and kubectl, in this JVM. */
-class RehearseIT {
+class RehearseIT extends RehearseFixture {
 
-    private static final Path TOOLS =
-            Path.of(
-                    System.getenv()
-                            .getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin"));
     private static final Path ACCIDENTS = Path.of("src/test/resources/rehearsal/accidents.yaml");
-
-    private static final String WEB =
-            """
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata: {name: web}
-            spec:
-              selector: {matchLabels: {app: web}}
-              template:
-                metadata: {labels: {app: web}}
-                spec:
-                  containers: [{name: main, image: "app:%s"}]
-                  %s
-            ---
-            """;
 
     private static final String HOOK =
             """
@@ -50,48 +28,6 @@ class RehearseIT {
               template:
                 spec: {restartPolicy: Never, serviceAccountName: absent, containers: [{name: main, image: app}]}
             """;
-
-    @TempDir private Path work;
-
-    @BeforeEach
-    void requireTools() {
-        assumeThat(TOOLS.resolve("helm")).as("helm is installed").exists();
-    }
-
-    private String file(String name, String text) throws IOException {
-        Files.createDirectories(work.resolve(name).getParent());
-        return Files.writeString(work.resolve(name), text).toString();
-    }
-
-    private String chart(String name, int version, String template) throws IOException {
-        file(
-                name + "/Chart.yaml",
-                "{apiVersion: v2, name: app, version: %d.0.0}".formatted(version));
-        file(name + "/templates/app.yaml", template);
-        return work.resolve(name).toString();
-    }
-
-    private static ExternalCommand.Result rehearse(String... arguments) {
-        var words =
-                new ArrayList<>(
-                        List.of(
-                                "rehearse",
-                                "--helm=" + TOOLS.resolve("helm"),
-                                "--kubectl=" + TOOLS.resolve("kubectl")));
-        words.addAll(List.of(arguments));
-        return CommandUnderTest.run(words);
-    }
-
-    /** Returns the first lines of the findings, which must exist. */
-    private static List<String> findings(ExternalCommand.Result result) {
-        assertThat(result.exitCode()).as(result.all()).isEqualTo(2);
-        return result.output().lines().filter(line -> line.matches("[a-z-]+ \\w+/.*")).toList();
-    }
-
-    private static void assertFails(ExternalCommand.Result result, String... parts) {
-        assertThat(result.exitCode()).as(result.all()).isEqualTo(1);
-        assertThat(result.all()).hasLineCount(1).contains(parts);
-    }
 
     @Test
     void oneUpgradeHasManyAccidentsAndNoReportShowsASecret() throws IOException {
@@ -111,12 +47,12 @@ class RehearseIT {
                         "never-ready Deployment/tuned",
                         "never-ready CronJob/report",
                         "changed-secret Secret/login",
-                        "restarted StatefulSet/db",
-                        "gap Service/db",
                         "differs Secret/login");
         assertThat(result.output())
                 .contains(
                         "couldn't find key token",
+                        "restarted StatefulSet/db (warning)",
+                        "gap Service/db (warning)",
                         "Source: app/templates/app.yaml",
                         "PriorityClass/high exists.",
                         "StorageClass/fast exists.",
@@ -159,7 +95,10 @@ class RehearseIT {
                 rehearse(good, chart("broken", 2, "{{ .Values.a.b }}")),
                 "does not render",
                 "nil pointer");
-        assertFails(rehearse(incomplete, good), "missing in charts/");
+        assertFails(rehearse(incomplete, good, "--report-dir=" + work), "missing in charts/");
+        assertThat(work.resolve("report.md"))
+                .content()
+                .contains("**left out**", "missing in charts/");
         assertFails(rehearse(good, "--helm=/nonexistent/helm"), "cannot run /nonexistent/helm");
         assertFails(rehearse(good, work + "/absent"), "does not exist");
         var copy =
@@ -179,24 +118,23 @@ class RehearseIT {
     @Test
     @Tag("nightly")
     void aRevisionIsComparedWithTheWorkTreeAndABaselineAcceptsTheResult() throws IOException {
-        var chart = chart("repo/app", 1, WEB.formatted(1, ""));
-        ExternalCommand.of(
-                        "sh",
-                        "-c",
-                        "git init -q . && git add . && git -c user.name=a -c"
-                                + " user.email=a@example.com commit -qm old")
-                .in(work.resolve("repo"))
-                .run(Duration.ofMinutes(1))
-                .orThrow();
+        var chart =
+                chart(
+                        "repo/app",
+                        1,
+                        WEB.formatted(1, "")
+                                + "apiVersion: v1\nkind: Namespace\nmetadata: {name: extra}");
+        commit("repo");
         chart("repo/app", 2, WEB.formatted(1, "").replace("app: web", "app: other"));
         var baseline = "--baseline=" + work.resolve("accepted");
 
         assertThat(rehearse("--since=HEAD", chart, baseline, "--update-baseline").orThrow())
-                .startsWith("rejected Deployment/web\n");
+                .startsWith("rejected Deployment/web\n")
+                .contains("deleted Namespace/extra\n  Once the upgrade no longer fails");
         assertThat(
                         rehearse("--since=HEAD", chart, baseline, "--kubernetes-version=1.34,1.37")
                                 .orThrow())
-                .contains("safe", "1.34, 1.37", "accepts 1 more");
+                .contains("safe", "1.34, 1.37", "accepts 2 more");
         assertFails(rehearse("--since=absent", chart), "from the revision absent");
     }
 
@@ -316,7 +254,109 @@ class RehearseIT {
         }
         var web = WEB.formatted(1, "");
 
-        assertThat(findings(rehearse(chart("old", 1, web), chart("new", 2, web))))
+        assertThat(
+                        findings(
+                                rehearse(
+                                        chart("old", 1, web),
+                                        chart("new", 2, web),
+                                        "--fail-on=differs")))
                 .containsExactly("differs CustomResourceDefinition/bees.example.com");
+    }
+
+    @Test
+    @Tag("nightly")
+    void onlyAValueWhoseEffectIsLostCountsAsIgnored() throws IOException {
+        var template =
+                "# a\n"
+                    + "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {debug: '%s',"
+                    + " cache: '%s', mode: '{{ .Values.mode }}', salt: '{{ randAlpha 8 }}'}}";
+        var old = chart("old", 1, template.formatted("{{ .Values.debug }}", "{{ .Values.cache }}"));
+        var next = chart("new", 2, template.formatted("{{ .Values.verbose }}", "true"));
+        var values = file("values.yaml", "{debug: true, cache: true, mode: fancy, typo: 1}");
+
+        assertThat(findings(rehearse(old, next, "-f", values)))
+                .containsExactly("ignored Value/debug");
+        assertThat(
+                        rehearse(
+                                        old,
+                                        next,
+                                        "--old-values",
+                                        values,
+                                        "--new-values",
+                                        file("moved.yaml", "{verbose: true, mode: fancy}"))
+                                .orThrow())
+                .startsWith("safe");
+    }
+
+    @Test
+    @Tag("nightly")
+    void aFieldThatTheServerKeepsDiffersFromAnInstall() throws IOException {
+        var service =
+                "# a\n"
+                        + "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {%s ports:"
+                        + " [{port: 80}]}}";
+
+        assertThat(
+                        findings(
+                                rehearse(
+                                        chart("old", 1, service.formatted("clusterIP: None,")),
+                                        chart("new", 2, service.formatted("")))))
+                .containsExactly("differs Service/web");
+    }
+
+    @Test
+    @Tag("nightly")
+    void foreignKindsAndRoomForReplicasAreAssumed() throws IOException {
+        var template =
+                """
+                {{- if not (.Capabilities.APIVersions.Has "example.com/v1") }}{{ fail "install example.com/v1" }}{{ end }}
+                apiVersion: example.com/v1
+                kind: Monitor
+                metadata: {name: web}
+                ---
+                """
+                        + WEB.replace("spec:\n  selector", "spec:\n  replicas: 3\n  selector")
+                                .formatted(
+                                        "{{ .Chart.Version }}",
+                                        "affinity: {podAntiAffinity:"
+                                            + " {requiredDuringSchedulingIgnoredDuringExecution:"
+                                            + " [{topologyKey: kubernetes.io/hostname,"
+                                            + " labelSelector: {matchLabels: {app: web}}}]}}");
+
+        assertThat(rehearse(chart("old", 1, template), chart("new", 2, template)).orThrow())
+                .contains(
+                        "The kind Monitor in example.com/v1 exists",
+                        "The cluster has 4 nodes.",
+                        "left out 0");
+    }
+
+    @Test
+    @Tag("nightly")
+    void whatACopyLacksComesFromHelmsReleaseOrIsLeftOut() throws IOException {
+        var binding =
+                "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name:"
+                        + " web}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole,"
+                        + " name: %s}}";
+        var release = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(release)) {
+            out.write(
+                    "{'name':'app','namespace':'default','version':1,'info':{'status':'deployed'},'chart':{'metadata':{'name':'app','version':'1.0.0'}},'manifest':'%s'}"
+                            .formatted(binding.formatted("view").replaceFirst("^", "# a\\\\n"))
+                            .replace('\'', '"')
+                            .getBytes(UTF_8));
+        }
+        var copy =
+                file(
+                        "cluster.yaml",
+                        "{apiVersion: v1, kind: Secret, type: helm.sh/release.v1, metadata: {name: sh.helm.release.v1.app.v1, labels: {owner: helm, name: app, status: deployed, version: '1'}}, stringData: {release: %s}}"
+                                .formatted(
+                                        Base64.getEncoder().encodeToString(release.toByteArray())));
+        var edited = "# a\n" + binding.formatted("edit");
+
+        assertThat(findings(rehearse("--from", copy, chart("new", 2, edited))))
+                .containsExactly("rejected RoleBinding/web");
+        var plain = rehearse("--from", copy, file("new.yaml", edited));
+        assertThat(plain.exitCode()).isEqualTo(1);
+        assertThat(plain.output()).contains("the copy has no RoleBinding", "left out 1");
     }
 }

@@ -109,7 +109,7 @@ public final class Rehearsal {
     /**
      * Runs the rehearsal. Warnings do not fail it.
      *
-     * @throws AssertionError with the report, if there are findings
+     * @throws AssertionError with the report, if there are findings or a change was left out
      * @throws IllegalArgumentException if it cannot judge, as when a chart does not render
      */
     public void assertSafe() {

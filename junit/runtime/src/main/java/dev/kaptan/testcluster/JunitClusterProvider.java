@@ -4,7 +4,6 @@ import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.KaptanCluster;
-import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
@@ -14,10 +13,12 @@ import dev.kaptan.junit.internal.ExplorationSettings;
 import dev.kaptan.junit.internal.ExploredTest;
 import dev.kaptan.junit.internal.RehearsalSettings;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.controller.ControllerPlugin;
 import dev.kaptan.rehearsal.UpgradeRehearsal;
 import dev.kaptan.rehearsal.report.RehearsalRenderer;
+import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.ToolSettings;
 import dev.kaptan.testcluster.node.ContainerRules;
 
@@ -87,8 +88,8 @@ public final class JunitClusterProvider implements ClusterProvider {
         var baseline = settings.baseline();
         var report =
                 new UpgradeRehearsal(
-                                settings.versions(),
-                                null,
+                                new UpgradeRehearsal.Versions(
+                                        settings.versions(), null, List.of(), List.of()),
                                 new ToolSettings(
                                         "helm",
                                         "kubectl",
@@ -107,10 +108,14 @@ public final class JunitClusterProvider implements ClusterProvider {
                                 null,
                                 settings.rollback())
                         .run(
-                                baseline == null
-                                        ? Baseline.NONE
-                                        : Baseline.parse(Files.readString(baseline)));
-        return report.isSafe() ? null : RehearsalRenderer.text(report);
+                                RehearsalReport.Policy.of(
+                                        baseline == null
+                                                ? Baseline.NONE
+                                                : Baseline.parse(Files.readString(baseline)),
+                                        List.of()));
+        return report.outcome() == RehearsalReport.Outcome.SAFE
+                ? null
+                : RehearsalRenderer.text(report);
     }
 
     @Override

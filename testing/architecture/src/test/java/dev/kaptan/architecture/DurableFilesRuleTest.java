@@ -69,6 +69,8 @@ class DurableFilesRuleTest {
                     entry("PodEnvironment", SCRATCH),
                     entry("ProcessTestbed", SCRATCH),
                     entry("Sandbox", SCRATCH),
+                    entry("Tools", SCRATCH),
+                    entry("Kustomizations", SCRATCH),
                     entry("SeccompProfileFiles", SCRATCH),
                     entry("ManifestsOptionHandler", RUNTIME),
                     entry("PauseMarker", RUNTIME),

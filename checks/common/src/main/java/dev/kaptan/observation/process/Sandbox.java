@@ -1,9 +1,8 @@
 package dev.kaptan.observation.process;
 
-import java.util.stream.Stream;
-import java.io.File;
 import dev.kaptan.runtime.host.FileTrees;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The environment of a program, in which the run's cluster is the only one that a client finds. Its

@@ -1,10 +1,7 @@
 package dev.kaptan.observation.report;
 
-
-import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**

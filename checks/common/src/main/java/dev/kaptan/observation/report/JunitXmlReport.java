@@ -3,7 +3,6 @@ package dev.kaptan.observation.report;
 import dev.kaptan.observation.timeline.TimelineRenderer;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Flattens an object to its scalar values, for diffs. */
 public final class ObjectFields {
@@ -93,5 +94,19 @@ public final class ObjectFields {
                         .distinct()
                         .count()
                 == list.size();
+    }
+
+    /**
+     * Returns the values at a dotted path. Each list on the way, or at the end, stands for its
+     * items.
+     */
+    public static Stream<JsonNode> at(JsonNode tree, String path) {
+        var nodes = Stream.of(tree);
+        for (var name : path.split("\\.", -1)) {
+            nodes =
+                    nodes.map(each -> each.path(name))
+                            .flatMap(each -> each.isArray() ? each.valueStream() : Stream.of(each));
+        }
+        return nodes.filter(each -> !each.isMissingNode());
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,8 +78,15 @@ public final class TimelineRenderer {
 
     /** Returns one HTML element for each entry. */
     public static String rows(List<TimelineEntry> entries) {
+        return rows(entries, UnaryOperator.identity());
+    }
+
+    /**
+     * @param redact gets each message and value before it is compared, shortened or escaped
+     */
+    public static String rows(List<TimelineEntry> entries, UnaryOperator<String> redact) {
         return entries.stream()
-                .map(TimelineRow::of)
+                .map(each -> TimelineRow.of(each, redact))
                 .map(TimelineRenderer::html)
                 .collect(Collectors.joining("\n"));
     }

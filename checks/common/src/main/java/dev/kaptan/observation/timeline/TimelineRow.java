@@ -4,6 +4,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -19,12 +21,19 @@ record TimelineRow(
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     static TimelineRow of(TimelineEntry entry) {
+        return of(entry, UnaryOperator.identity());
+    }
+
+    /**
+     * @param redact gets each message and value whole
+     */
+    static TimelineRow of(TimelineEntry entry, UnaryOperator<String> redact) {
 
         return switch (entry) {
             case TimelineEntry.Note note -> note(entry, note.action());
             case TimelineEntry.Unchanged write -> note(entry, write.action());
             case TimelineEntry.Rejected request ->
-                    note(entry, request.action() + ": " + request.message());
+                    note(entry, request.action() + ": " + redact.apply(request.message()));
             case TimelineEntry.Write write ->
                     new TimelineRow(
                             TIME.format(entry.time()),
@@ -35,7 +44,7 @@ record TimelineRow(
                                     + ObjectFields.describe(write.object())
                                     + (write.isDeletion() ? ", which is now gone" : ""),
                             write.changes().entrySet().stream()
-                                    .flatMap(each -> lines(each.getKey(), each.getValue()))
+                                    .flatMap(each -> lines(each.getKey(), each.getValue(), redact))
                                     .toList());
         };
     }
@@ -44,9 +53,10 @@ record TimelineRow(
         return new TimelineRow(TIME.format(entry.time()), entry.client(), "note", text, List.of());
     }
 
-    private static Stream<String> lines(String path, TimelineEntry.FieldChange change) {
-        var before = change.before();
-        var after = change.after();
+    private static Stream<String> lines(
+            String path, TimelineEntry.FieldChange change, UnaryOperator<String> redact) {
+        var before = Optional.ofNullable(change.before()).map(redact).orElse(null);
+        var after = Optional.ofNullable(change.after()).map(redact).orElse(null);
         if (before == null || after == null) {
             return Stream.of(
                     before == null ? "+ " + path + ": " + after : "- " + path + ": " + before);

@@ -4,11 +4,13 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.service.CpuQuota;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +28,7 @@ import java.util.function.Supplier;
 final class ApiAccess {
 
     private static final String JSON = "application/json";
+    private static final Duration CRD_TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(10));
     private static final int ATTEMPTS = 5;
     private static final int TOO_MANY_REQUESTS = 429;
 
@@ -101,6 +105,11 @@ final class ApiAccess {
                 ref.name());
     }
 
+    /** Waits until discovery has the kind of an object whose CRD exists. */
+    void awaitServed(JsonNode object) {
+        IdleWait.poll(() -> resource(object) == null ? List.of("the CRD") : List.of(), CRD_TIMEOUT);
+    }
+
     /** Returns a copy of a manifest with the namespace of a reference. */
     static ObjectNode placed(ObjectNode manifest, ObjectRef ref) {
         var copy = manifest.deepCopy();
@@ -169,6 +178,16 @@ final class ApiAccess {
     /** Returns what the object would be if it replaced the existing one. Changes nothing. */
     ObjectNode tryReplace(JsonNode object) {
         return send("PUT", path(object), Map.of("dryRun", List.of("All")), JSON, object.toString());
+    }
+
+    /** Returns what the object would be if it were new. Changes nothing. */
+    ObjectNode tryCreate(JsonNode object) {
+        return send(
+                "POST",
+                collection(object),
+                Map.of("dryRun", List.of("All")),
+                JSON,
+                object.toString());
     }
 
     /** Starts a deletion, unless the object is gone already. */

@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal.cluster;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.observation.manifest.AssumedKind;
 import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.rehearsal.judge.ClusterState;
 import dev.kaptan.rehearsal.judge.ObjectRef;
@@ -56,11 +57,15 @@ final class Assumptions {
     /** The arguments and variables of the Jobs that have a ServiceAccount of their own. */
     private final Set<String> jobArguments = new HashSet<>();
 
+    /** The names of what other releases of the repository, or their operators, create. */
+    private final Set<String> provided;
+
     private final NodeAssumptions nodes;
     private boolean running;
 
-    Assumptions(ApiAccess api) {
+    Assumptions(ApiAccess api, Set<String> provided) {
         this.api = api;
+        this.provided = provided;
         nodes = new NodeAssumptions(api, made::putIfAbsent);
     }
 
@@ -113,6 +118,39 @@ final class Assumptions {
             Json.ensureObject(object, "metadata", "annotations").put(annotation, "true");
             create(object, true);
         }
+    }
+
+    /**
+     * Supplies the CRD of a kind, or a further version of a supplied one, and waits until it is
+     * served.
+     *
+     * @return false if the kind is really missing: a manifest has its CRD, or had it
+     */
+    boolean addKind(AssumedKind kind, ObjectRef neededBy, ClusterState state) {
+        var ref = new ObjectRef(kind.group(), kind.kind(), "", "");
+        var probe =
+                Json.object()
+                        .put("apiVersion", kind.group() + "/" + kind.version())
+                        .put("kind", kind.kind());
+        var existing = state.crdOf(ref);
+        var crd = kind.crd();
+        if (!kind.isPossible()
+                || api.resource(probe) != null
+                || (existing == null
+                        ? known.contains(ObjectRef.of(crd))
+                        : !ClusterState.isAssumed(existing))) {
+            return false;
+        }
+        if (existing != null) {
+            Json.objectsAt(crd, "spec", "versions").getFirst().put("storage", false);
+            crd.withArray("/spec/versions").addAll(Json.objectsAt(existing, "spec", "versions"));
+        }
+        if (!create(crd, false)) {
+            return false;
+        }
+        made.putIfAbsent(kind.describe(), neededBy);
+        api.awaitServed(probe);
+        return true;
     }
 
     /** Creates a namespace unless it exists. */
@@ -174,7 +212,7 @@ final class Assumptions {
                             !ObjectRef.of(object).kind().startsWith("PersistentVolume")
                                     && !isGenerated(ObjectRef.of(object), state));
         }
-        return changed || nodes.supply(state, !describedKinds.contains("Node"));
+        return changed || nodes.supply(state, !describedKinds.contains("Node"), running);
     }
 
     private void addClass(
@@ -259,7 +297,8 @@ final class Assumptions {
             if (isGenerated(ref, state)) {
                 made.putIfAbsent("A Job or an operator creates %s.".formatted(ref), workload.ref());
             } else if (!known.contains(ref)
-                    && ((running && !ClusterState.isHook(workload.object()))
+                    && (provided.contains(ref.name())
+                            || (running && !ClusterState.isHook(workload.object()))
                             || (existing == null && supplied.contains(ref)))) {
                 made.putIfAbsent(ref + " exists.", workload.ref());
             } else {

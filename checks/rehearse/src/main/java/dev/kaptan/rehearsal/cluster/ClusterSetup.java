@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,9 +17,14 @@ import java.util.stream.Stream;
  * @param snapshot a file of {@code kaptan snapshot export}, or null
  * @param exported the objects of the user's cluster, some of which may be refused
  * @param objects further ones, which must be accepted
+ * @param provided the names of what the rest of a GitOps repository creates
  */
 public record ClusterSetup(
-        int nodes, @Nullable Path snapshot, List<Manifest> exported, List<Manifest> objects) {
+        int nodes,
+        @Nullable Path snapshot,
+        List<Manifest> exported,
+        List<Manifest> objects,
+        Set<String> provided) {
 
     /**
      * @throws IllegalArgumentException if there would be no node

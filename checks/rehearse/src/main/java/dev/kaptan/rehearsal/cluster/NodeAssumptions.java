@@ -1,14 +1,17 @@
 package dev.kaptan.rehearsal.cluster;
 
+import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.observation.state.NodeRequirements;
 import dev.kaptan.rehearsal.judge.ClusterState;
 import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.judge.Workload;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -16,6 +19,8 @@ import java.util.function.BiConsumer;
  * Gives the nodes the labels and extended resources that Pods ask for, and opens readiness gates.
  */
 final class NodeAssumptions {
+
+    private static final int MAX_NODES = 10;
 
     private final ApiAccess api;
     private final BiConsumer<String, ObjectRef> assumptions;
@@ -32,8 +37,9 @@ final class NodeAssumptions {
      * Returns whether it has changed anything.
      *
      * @param changeNodes false if the user has described them
+     * @param running whether the version is known to run, so that there must be room for its Pods
      */
-    boolean supply(ClusterState state, boolean changeNodes) {
+    boolean supply(ClusterState state, boolean changeNodes, boolean running) {
         boolean changed = false;
         for (var workload : state.workloads()) {
             var pods = state.podsOf(workload);
@@ -46,6 +52,9 @@ final class NodeAssumptions {
                         && fit(pod.path("spec"), workload.ref(), state, true)) {
                     return true;
                 }
+            }
+            if (changeNodes && running && addNodes(workload, pods, state)) {
+                return true;
             }
             if (changeNodes
                     && workload.ref().is("DaemonSet")
@@ -96,5 +105,37 @@ final class NodeAssumptions {
             }
         }
         return changed;
+    }
+
+    /** Gives replicas that cannot share a node one each, and one more for their rollout. */
+    private boolean addNodes(Workload workload, List<ObjectNode> pods, ClusterState state) {
+        var nodes = state.ofKind("Node");
+        int wanted = Math.min(MAX_NODES, workload.replicas() + 1);
+        if (nodes.size() >= wanted
+                || pods.stream().noneMatch(pod -> pod.path("spec").has("nodeName"))
+                || pods.stream()
+                        .noneMatch(pod ->
+                                Json.text(ClusterState.condition(pod, "PodScheduled"), "reason")
+                                        .equals("Unschedulable"))) {
+            return false;
+        }
+        for (int i = nodes.size(); i < wanted; i++) {
+            var name = "assumed-" + (i + 1);
+            var node = ApiAccess.newObject(new ObjectRef("", "Node", "", name));
+            var labels =
+                    Json.ensureObject(node, "metadata", "labels")
+                            .setAll(
+                                    Json.ensureObject(
+                                            nodes.getFirst().deepCopy(), "metadata", "labels"));
+            var first = ObjectRef.of(nodes.getFirst()).name();
+            labels.propertyNames().stream()
+                    .filter(key -> Json.text(labels, key).equals(first))
+                    .toList()
+                    .forEach(key -> labels.put(key, name));
+            labels.put(SimulatedNodes.LABEL, "true");
+            api.create(node);
+        }
+        assumptions.accept("The cluster has %d nodes.".formatted(wanted), workload.ref());
+        return true;
     }
 }

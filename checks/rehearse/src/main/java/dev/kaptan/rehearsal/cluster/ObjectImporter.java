@@ -3,19 +3,16 @@ package dev.kaptan.rehearsal.cluster;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ClusterState;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.judge.Transition;
 import dev.kaptan.rehearsal.judge.Workload;
-import dev.kaptan.service.CpuQuota;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -61,8 +58,6 @@ final class ObjectImporter {
                     "FlowSchema",
                     "PriorityLevelConfiguration",
                     "CertificateSigningRequest");
-
-    private static final Duration CRD_TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(10));
 
     private final ApiAccess api;
     private final Assumptions assumptions;
@@ -116,9 +111,7 @@ final class ObjectImporter {
 
     private void create(ObjectNode given) {
         if (customKinds.contains(List.of(ObjectRef.of(given).group(), Json.text(given, "kind")))) {
-            IdleWait.poll(
-                    () -> api.resource(given) == null ? List.of("the CRD") : List.of(),
-                    CRD_TIMEOUT);
+            api.awaitServed(given);
             customKinds.remove(List.of(ObjectRef.of(given).group(), Json.text(given, "kind")));
         }
         var ref = api.place(given, namespace);

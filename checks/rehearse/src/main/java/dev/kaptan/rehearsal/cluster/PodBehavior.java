@@ -3,6 +3,7 @@ package dev.kaptan.rehearsal.cluster;
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.ScriptedBehavior;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.rehearsal.judge.ClusterState;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -34,7 +35,8 @@ final class PodBehavior implements PodScript {
         }
         boolean completes =
                 container.role() == PodContainer.ContainerRole.MAIN
-                        && pod.getMetadata().getAnnotations().containsKey("helm.sh/hook")
+                        && ClusterState.HOOKS.stream()
+                                .anyMatch(pod.getMetadata().getAnnotations()::containsKey)
                         && !"Always".equals(pod.getSpec().getRestartPolicy());
         return new ScriptedBehavior(
                 completes ? SimulatedBehavior.exits(0, Duration.ZERO) : standard.process(),

@@ -11,9 +11,10 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.cluster.memory.InMemoryBackend;
-import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.TestCluster;
+import dev.kaptan.observation.manifest.AssumedKind;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.timeline.Timeline;
 import dev.kaptan.observation.timeline.TimelineEntry;
 import dev.kaptan.rehearsal.judge.ClusterState;
@@ -103,7 +104,7 @@ public final class RehearsalCluster implements AutoCloseable {
                         pods,
                         Clock.systemUTC());
         api = new ApiAccess(cluster);
-        assumptions = new Assumptions(api);
+        assumptions = new Assumptions(api, setup.provided());
         try {
             prepare(setup);
         } catch (RuntimeException e) {
@@ -143,6 +144,54 @@ public final class RehearsalCluster implements AutoCloseable {
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(errors.getFirst());
         }
+    }
+
+    /** Creates objects that the user's cluster must have, and lists those that are refused. */
+    public void restore(List<Manifest> manifests) {
+        manifests.forEach(each -> secrets.add(each.object()));
+        assumeKinds(manifests);
+        refused.addAll(new ObjectImporter(api, assumptions, namespace).create(manifests));
+    }
+
+    /**
+     * Supplies the kinds that manifests use and do not define, and returns whether there was one.
+     */
+    public boolean assumeKinds(List<Manifest> manifests) {
+        boolean added = false;
+        for (var each : manifests) {
+            var ref = ObjectRef.of(each.object());
+            if (ref.isCustom()
+                    && api.resource(each.object()) == null
+                    && manifests.stream()
+                            .noneMatch(other -> ClusterState.defines(other.object(), ref))) {
+                added |=
+                        assume(
+                                new AssumedKind(
+                                        ref.group(),
+                                        Json.text(each.object(), "apiVersion")
+                                                .replaceFirst(".*/", ""),
+                                        ref.kind()),
+                                api.place(each.object(), namespace));
+            }
+        }
+        return added;
+    }
+
+    /** Supplies a kind, unless it is served or really missing, and returns whether it has. */
+    public boolean assume(AssumedKind kind, ObjectRef neededBy) {
+        return assumptions.addKind(kind, neededBy, state());
+    }
+
+    /** Returns the object that a manifest has created, or null. */
+    public @Nullable ObjectNode live(Manifest manifest) {
+        readTimeline();
+        return objects.get(api.place(manifest.object(), namespace));
+    }
+
+    /** Starts the deletion of an object, as a GitOps controller does. */
+    public void delete(ObjectNode object) {
+        pods.delayReadiness(true);
+        api.delete(object);
     }
 
     /** Returns what observes a run of Helm or kubectl, given the manifests if they are known. */
@@ -351,18 +400,25 @@ public final class RehearsalCluster implements AutoCloseable {
     /**
      * Compares an object with what its manifest alone gives, by replacing it in a dry run.
      *
+     * @param alsoCreate whether to create it too, under another name and in a dry run
      * @return null if it does not exist, or the API server rejects the manifest
      * @throws IllegalArgumentException if neither is known
      */
-    public Transition.@Nullable Comparison compare(ObjectRef ref, Manifest manifest) {
+    public Transition.@Nullable Comparison compare(
+            ObjectRef ref, Manifest manifest, boolean alsoCreate) {
+        var purpose = "compare " + ref + " with its manifest";
         var object = ApiAccess.placed(manifest.object(), ref);
+        var twin = object.deepCopy();
+        Json.ensureObject(twin, "metadata").put("name", "new-install");
+        var created =
+                alsoCreate ? ApiAccess.unlessRejected(purpose, () -> api.tryCreate(twin)) : null;
         return ApiAccess.unlessRejected(
-                "compare " + ref + " with its manifest",
+                purpose,
                 () -> {
                     var live = api.get(object);
                     Json.ensureObject(object, "metadata")
                             .set("resourceVersion", Json.at(live, "metadata", "resourceVersion"));
-                    return new Transition.Comparison(live, api.tryReplace(object));
+                    return new Transition.Comparison(live, api.tryReplace(object), created);
                 });
     }
 

@@ -20,6 +20,10 @@ final class Advice {
                                 + " MiB. Leave files out with .helmignore, or move large objects to"
                                 + " a chart of their own."),
                     new Entry(
+                            "^Release/.*(execution error|values don't meet)",
+                            "Go on accepting the old values, or name the change in the upgrade"
+                                    + " notes."),
+                    new Entry(
                             "conflicts? with",
                             "Another field manager owns the field. Leave it out of the manifest, or"
                                     + " upgrade with --force-conflicts."),

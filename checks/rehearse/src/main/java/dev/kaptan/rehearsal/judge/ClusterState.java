@@ -24,6 +24,9 @@ public final class ClusterState {
     /** Marks an object that the rehearsal has supplied. */
     public static final String ASSUMED = "kaptan.dev/assumed";
 
+    /** The annotations that make an object a hook. */
+    public static final List<String> HOOKS = List.of("helm.sh/hook", "argocd.argoproj.io/hook");
+
     private final SortedMap<ObjectRef, ObjectNode> objects;
     private final Map<String, String> warnings;
     private final Map<String, List<ObjectNode>> byOwner = new HashMap<>();
@@ -62,9 +65,9 @@ public final class ClusterState {
         return Json.at(object, "metadata", "annotations").has(ASSUMED);
     }
 
-    /** Returns whether Helm runs an object as a hook. */
+    /** Returns whether Helm or Argo CD runs an object as a hook. */
     public static boolean isHook(JsonNode object) {
-        return Json.at(object, "metadata", "annotations").has("helm.sh/hook");
+        return HOOKS.stream().anyMatch(Json.at(object, "metadata", "annotations")::has);
     }
 
     /** Returns a condition of an object's status, or a missing node. */
@@ -136,5 +139,19 @@ public final class ClusterState {
     /** Returns the message of an object's last Warning Event; empty if it has none. */
     String warning(JsonNode object) {
         return warnings.getOrDefault(uid(object), "");
+    }
+
+    /** Returns the CRD of a custom resource, or null. */
+    public @Nullable ObjectNode crdOf(ObjectRef ref) {
+        return ofKind(ObjectRef.CRD).stream()
+                .filter(each -> defines(each, ref))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether a CRD defines the kind of an object. */
+    public static boolean defines(JsonNode crd, ObjectRef ref) {
+        return Json.text(crd, "spec", "group").equals(ref.group())
+                && Json.text(crd, "spec", "names", "kind").equals(ref.kind());
     }
 }

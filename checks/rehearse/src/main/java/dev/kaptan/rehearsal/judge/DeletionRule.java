@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.judge;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.timeline.ObjectFields;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the objects with state that are deleted, and the claims that nothing uses any more. */
+/** Reports the objects with state that are deleted. */
 final class DeletionRule {
 
     private static final String KEEP =
@@ -24,6 +25,9 @@ final class DeletionRule {
     /** What controllers create and delete in their normal work. */
     private static final Set<String> TRANSIENT =
             Set.of("Job", "Endpoints", "EndpointSlice", "PersistentVolume", "ControllerRevision");
+
+    private static final Pattern STORAGE =
+            Pattern.compile("(?i)spec\\..*(storage|volume).*=\"[\\d.]+[MGT]i?\"");
 
     private DeletionRule() {}
 
@@ -37,24 +41,14 @@ final class DeletionRule {
                         return;
                     }
                     var next = upgrade.after().state().get(ref);
-                    boolean gone = next == null || ClusterState.isTerminating(next);
+                    boolean gone =
+                            next == null
+                                    || ClusterState.isTerminating(next)
+                                    || upgrade.attempt().postponed().contains(ref);
                     if (gone
                             || (next != null
                                     && !ClusterState.uid(next).equals(ClusterState.uid(old)))) {
                         Stream.ofNullable(deletion(ref, old, gone, upgrade)).forEach(findings::add);
-                    } else if (ref.is("PersistentVolumeClaim")
-                            && isUsed(ref, upgrade.before().state())
-                            && !isUsed(ref, upgrade.after().state())) {
-                        findings.add(
-                                UpgradeFinding.of(
-                                        Verdict.DELETED,
-                                        ref,
-                                        List.of(
-                                                "No workload uses the claim any more. Its data"
-                                                    + " remains, but the application starts without"
-                                                    + " it."),
-                                        "Keep the names of the claim and of its StatefulSet, or"
-                                                + " move the data."));
                     }
                 });
         return findings;
@@ -62,7 +56,10 @@ final class DeletionRule {
 
     private static @Nullable UpgradeFinding deletion(
             ObjectRef ref, ObjectNode old, boolean gone, Transition upgrade) {
-        var subject = gone ? "It is deleted" : "It is deleted and created again";
+        var subject =
+                upgrade.attempt().postponed().contains(ref)
+                        ? "Once the upgrade no longer fails, it is deleted"
+                        : gone ? "It is deleted" : "It is deleted and created again";
         if (ref.isCustom()) {
             return ofCustomResource(ref, old, subject, upgrade);
         }
@@ -100,11 +97,10 @@ final class DeletionRule {
                     List.of(subject + Objects.requireNonNullElse(loss, ".")),
                     "Have the new operator adopt the object, or keep its name.");
         }
-        // A certificate can be issued again.
         return loss == null
                 ? null
                 : UpgradeFinding.of(Verdict.DELETED, ref, List.of(subject + loss), KEEP)
-                        .warningIf(ref.is("Secret") && old.path("data").has("tls.crt"));
+                        .warningIf(ref.is("Secret") && isReplaceable(old, upgrade));
     }
 
     private static boolean isLasting(ObjectRef ref, ObjectNode object) {
@@ -113,29 +109,41 @@ final class DeletionRule {
                 && (!ref.is("Pod") || ClusterState.isActive(object));
     }
 
-    /** A kind without a status is configuration, such as a ServiceMonitor. */
+    /** Certificates can be issued again, and what stateless Pods have read is forgotten. */
+    private static boolean isReplaceable(ObjectNode secret, Transition upgrade) {
+        var state = upgrade.before().state();
+        var users = SecretRule.users(ObjectRef.of(secret), state);
+        return lostKeys(secret, upgrade).stream()
+                        .allMatch(key -> SecretRule.decoded(secret, key).strip().contains("\n"))
+                || (!users.isEmpty()
+                        && users.stream().noneMatch(each -> ClaimRule.keepsData(each, state)));
+    }
+
+    /**
+     * A kind without a status is configuration, such as a ServiceMonitor. Of an assumed kind, only
+     * an object that asks for storage is known to have state.
+     */
     private static @Nullable UpgradeFinding ofCustomResource(
             ObjectRef ref, ObjectNode old, String subject, Transition upgrade) {
-        var crd =
-                upgrade.after().state().ofKind(ObjectRef.CRD).stream()
-                        .filter(each ->
-                                Json.text(each, "spec", "group").equals(ref.group())
-                                        && Json.text(each, "spec", "names", "kind")
-                                                .equals(ref.kind()))
-                        .findFirst();
-        if (crd.isEmpty() || ClusterState.isHook(old)) {
+        var crd = upgrade.after().state().crdOf(ref);
+        if (crd == null || ClusterState.isHook(old)) {
             return null; // the finding about the CRD covers it
         }
-        boolean hasStatus =
-                Json.at(crd.get(), "spec", "versions")
-                        .valueStream()
-                        .anyMatch(each -> each.path("subresources").has("status"));
+        boolean hasState =
+                ClusterState.isAssumed(crd)
+                        ? ObjectFields.of(old).entrySet().stream()
+                                .anyMatch(each ->
+                                        STORAGE.matcher(each.getKey() + "=" + each.getValue())
+                                                .matches())
+                        : Json.at(crd, "spec", "versions")
+                                .valueStream()
+                                .anyMatch(each -> each.path("subresources").has("status"));
         return UpgradeFinding.of(
                         Verdict.DELETED,
                         ref,
                         List.of(subject + ", and with it whatever its operator keeps for it."),
                         KEEP)
-                .warningIf(!hasStatus && !upgrade.isOperated(ref));
+                .warningIf(!hasState && !upgrade.isOperated(ref));
     }
 
     private static List<String> lostKeys(ObjectNode secret, Transition upgrade) {
@@ -149,47 +157,5 @@ final class DeletionRule {
                                 && !kept.contains(Json.at(secret, "data", key)))
                 .sorted()
                 .toList();
-    }
-
-    /** Templates count too, since a workload may be scaled down, or unable to create its Pods. */
-    private static boolean isUsed(ObjectRef claim, ClusterState state) {
-        var specs =
-                Stream.concat(
-                        state.workloads().stream()
-                                .filter(each -> each.ref().namespace().equals(claim.namespace()))
-                                .map(Workload::podSpec),
-                        state.ofKind("CronJob").stream()
-                                .filter(each ->
-                                        ObjectRef.of(each).namespace().equals(claim.namespace()))
-                                .map(each ->
-                                        Json.at(
-                                                each,
-                                                "spec",
-                                                "jobTemplate",
-                                                "spec",
-                                                "template",
-                                                "spec")));
-        return specs.flatMap(spec -> PodReferences.of(claim, spec).stream())
-                        .anyMatch(use -> use.object().equals(claim))
-                || state.ofKind("StatefulSet").stream()
-                        .anyMatch(each -> isFromTemplate(claim, each));
-    }
-
-    private static boolean isFromTemplate(ObjectRef claim, ObjectNode statefulSet) {
-        var owner = ObjectRef.of(statefulSet);
-        return owner.namespace().equals(claim.namespace())
-                && Json.at(statefulSet, "spec", "volumeClaimTemplates")
-                        .valueStream()
-                        .anyMatch(template ->
-                                claim.name()
-                                        .matches(
-                                                Pattern.quote(
-                                                                Json.text(
-                                                                                template,
-                                                                                "metadata",
-                                                                                "name")
-                                                                        + "-"
-                                                                        + owner.name())
-                                                        + "-\\d+"));
     }
 }

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -186,26 +185,25 @@ final class EndpointRule {
     }
 
     private UpgradeFinding unserved(Port port) {
-        var lines = new ArrayList<String>();
+        String cause;
         String advice;
         if (lacksTarget(port)) {
-            lines.add(
+            cause =
                     "Port %s has no endpoints: no Pod has a port named %s."
-                            .formatted(port.number, declaration(port).path("targetPort")));
+                            .formatted(port.number, declaration(port).path("targetPort"));
             advice = "Give the container's port the name that targetPort has.";
         } else if (selected(port.service).isEmpty()) {
-            lines.add(
+            cause =
                     "No Pod matches the selector %s."
-                            .formatted(spec(port.service).path("selector")));
+                            .formatted(spec(port.service).path("selector"));
             advice =
                     "Select by labels that the Pods have, and that do not change with the version.";
         } else {
-            lines.add(
-                    "Port %s has no endpoints: none of its Pods is ready.".formatted(port.number));
+            cause = "None of its Pods is ready.";
             advice = "Fix the rollout of its Pods.";
         }
-        lines.addAll(FieldDelta.lines(routingChanges(port), FieldDelta::asChange));
-        return UpgradeFinding.of(Verdict.NO_ENDPOINTS, port.service, lines, advice);
+        return UpgradeFinding.of(Verdict.NO_ENDPOINTS, port.service, cause, advice)
+                .with(FieldDelta.lines(routingChanges(port), FieldDelta::asChange));
     }
 
     private List<FieldDelta> routingChanges(Port port) {
@@ -216,20 +214,18 @@ final class EndpointRule {
     }
 
     /**
-     * With the single node of a rehearsal, every update of a DaemonSet has a gap. A Deployment that
-     * has always allowed all its Pods to be unavailable starts a new one while the old one
-     * terminates, and that one gets the traffic for as long as it serves (KEP-1669).
+     * Returns whether any update of a workload has a gap: it has one Pod, or its strategy has
+     * always allowed it.
      */
-    private boolean mayOverlap(ObjectRef owner) {
-        var old = upgrade.before().state().get(owner);
-        var next = upgrade.after().state().get(owner);
+    private boolean alwaysHasGap(ObjectRef owner) {
+        var old = upgrade.before().state().workload(owner);
+        var next = upgrade.after().state().workload(owner);
         return old != null
                 && next != null
-                && ClusterState.uid(old).equals(ClusterState.uid(next))
-                && (owner.is("DaemonSet")
-                        || (Json.at(next, "spec", "strategy").has("rollingUpdate")
-                                && Json.at(old, "spec", "strategy")
-                                        .equals(Json.at(next, "spec", "strategy"))));
+                && (old.replicas() <= 1
+                        || Json.at(old.object(), "spec", "strategy")
+                                .equals(Json.at(next.object(), "spec", "strategy")))
+                && ClusterState.uid(old.object()).equals(ClusterState.uid(next.object()));
     }
 
     private UpgradeFinding gap(Port port) {
@@ -241,29 +237,31 @@ final class EndpointRule {
                         .map(Workload::ref)
                         .toList();
         var changes = routingChanges(port);
-        var lines = new ArrayList<String>();
-        if (changes.isEmpty()) {
-            lines.add(
-                    "The Service has no endpoints until a new Pod of %s is ready: no old one serves it until then."
-                            .formatted(
-                                    owners.stream()
-                                            .map(ObjectRef::toString)
-                                            .collect(Collectors.joining(" or "))));
-        } else {
-            lines.add(
-                    "Port %s has no endpoints until a new Pod is ready: the old Pods no longer match."
-                            .formatted(port.number));
-            lines.addAll(FieldDelta.lines(changes, FieldDelta::asChange));
+        if (!changes.isEmpty()) {
+            return UpgradeFinding.of(
+                            Verdict.GAP,
+                            port.service,
+                            "Port %s has no endpoints until a new Pod is ready: the old Pods no longer match."
+                                    .formatted(port.number),
+                            "Change the Pods in one release, so that they match both ways, and the"
+                                    + " Service in the next.")
+                    .with(FieldDelta.lines(changes, FieldDelta::asChange));
         }
+        boolean usual = owners.stream().allMatch(this::alwaysHasGap);
         return UpgradeFinding.of(
                         Verdict.GAP,
                         port.service,
-                        lines,
-                        changes.isEmpty()
-                                ? "Run more than one replica with a rolling update, or plan for the"
-                                        + " downtime."
-                                : "Change the Pods in one release, so that they match both ways,"
-                                        + " and the Service in the next.")
-                .warningIf(changes.isEmpty() && owners.stream().allMatch(this::mayOverlap));
+                        usual
+                                ? "It has no endpoints until a new Pod is ready, as in every update"
+                                        + " of its Pods."
+                                : "It has no endpoints until a new Pod is ready, because this"
+                                        + " upgrade stops all old ones first.",
+                        "Run more than one replica with a rolling update, or plan for the"
+                                + " downtime.")
+                .with(
+                        owners.stream()
+                                .map(each -> "Its Pods belong to %s.".formatted(each))
+                                .toList())
+                .warningIf(usual);
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.rehearsal.judge;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeSet;
 
 /** Reports rollouts and hooks that do not end, and Pods that could not start again. */
 final class ReadinessRule {
@@ -60,20 +61,66 @@ final class ReadinessRule {
             Workload workload, List<String> causes, Transition upgrade) {
         var settled = upgrade.after().state().workload(workload.ref());
         boolean hook = ClusterState.isHook(workload.object());
-        var lines = new ArrayList<String>();
+        var losses = losses(workload, upgrade);
+        var details = new ArrayList<String>();
         if (hook) {
-            lines.add("The hook never completes.");
+            details.add("The hook never completes.");
         } else if (settled != null && settled.isDone()) {
-            lines.add("Its Pods keep running, but cannot start again once they are replaced.");
+            details.add("Its Pods keep running, but cannot start again once they are replaced.");
         }
-        lines.addAll(causes);
-        lines.addAll(
-                FieldDelta.lines(
-                        upgrade.manifestChanges(workload.ref()).stream()
-                                .filter(each -> each.path().contains("template.spec."))
-                                .toList(),
-                        FieldDelta::asChange));
+        details.addAll(
+                losses.isEmpty()
+                        ? FieldDelta.lines(
+                                upgrade.manifestChanges(workload.ref()).stream()
+                                        .filter(each -> each.path().contains("template.spec."))
+                                        .toList(),
+                                FieldDelta::asChange)
+                        : causes);
+        var shared = causes.stream().map(UnreadyCauses::withoutContainer).distinct().toList();
         return UpgradeFinding.of(
-                Verdict.NEVER_READY, workload.ref(), lines, Advice.forRollout(hook, causes));
+                        Verdict.NEVER_READY,
+                        workload.ref(),
+                        losses.isEmpty() ? shared : losses,
+                        losses.isEmpty()
+                                ? Advice.forRollout(hook, causes)
+                                : "Keep the object and its keys, or change the references together"
+                                        + " with it.")
+                .with(details);
+    }
+
+    /**
+     * Returns a line for each object and key that the Pods need, and that this upgrade has deleted.
+     */
+    private static List<String> losses(Workload workload, Transition upgrade) {
+        var lines = new TreeSet<String>();
+        for (var use : PodReferences.of(workload.ref(), workload.podSpec())) {
+            var ref = use.object();
+            var old = upgrade.before().state().get(ref);
+            var now = upgrade.after().state().get(ref);
+            if (use.optional() || old == null || ClusterState.isAssumed(old)) {
+                continue;
+            }
+            if (now == null || ClusterState.isTerminating(now)) {
+                lines.add(
+                        "The Pods need %s, which this upgrade deletes, because %s."
+                                .formatted(ref, whyDeleted(ref, upgrade)));
+            } else if (old.path("data").has(use.key()) && !now.path("data").has(use.key())) {
+                lines.add(
+                        "The Pods need the key %s of %s, which the new version no longer has."
+                                .formatted(use.key(), ref));
+            }
+        }
+        return List.copyOf(lines);
+    }
+
+    private static String whyDeleted(ObjectRef ref, Transition upgrade) {
+        var old = upgrade.before().manifests().get(ref);
+        var next = upgrade.after().manifests().get(ref);
+        if (next != null && ClusterState.isHook(next.object())) {
+            return "it has become a hook";
+        }
+        return old != null
+                ? "it came from %s, and the new version no longer has it".formatted(old.source())
+                : "its owner or its operator removes it";
     }
 }

@@ -5,6 +5,7 @@ import dev.kaptan.api.model.status.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reports refused objects, with the changed fields that the server's message leaves out. */
 final class RejectionRule {
@@ -45,15 +46,23 @@ final class RejectionRule {
                                 + ": "
                                 + STRUCTURE.matcher(each.message()).replaceFirst("")));
         lines.replaceAll(rejection::withoutValues);
-        lines.addAll(
-                FieldDelta.lines(
-                        causes.stream()
-                                .flatMap(each -> related(each, changes).stream())
-                                .distinct()
-                                .toList(),
-                        FieldDelta::asChange));
+        var related =
+                causes.stream()
+                        .flatMap(each -> related(each, changes).stream())
+                        .distinct()
+                        .toList();
+        if (!related.isEmpty()) {
+            // The server's message is the same whichever field of a StatefulSet or a Job changes.
+            lines.add(
+                    "Changed: "
+                            + related.stream()
+                                    .map(each -> each.path().replaceFirst("^(\\w+\\.\\w+).*", "$1"))
+                                    .distinct()
+                                    .collect(Collectors.joining(", ")));
+        }
         return UpgradeFinding.of(
-                Verdict.REJECTED, ref, lines, Advice.forRejection(ref, rejection.message()));
+                        Verdict.REJECTED, ref, lines, Advice.forRejection(ref, rejection.message()))
+                .with(FieldDelta.lines(related, FieldDelta::asChange));
     }
 
     /** The server may name a field that it derives from the changed one, or a sibling of that. */

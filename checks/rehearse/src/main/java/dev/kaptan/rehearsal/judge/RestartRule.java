@@ -59,21 +59,18 @@ final class RestartRule {
                 upgrade.manifestChanges(old.ref()).stream()
                         .filter(each -> each.isUnder("spec.replicas"))
                         .toList();
-        var lines =
-                new ArrayList<>(
-                        List.of(
-                                "Its replicas fall from %d to %d."
-                                        .formatted(old.replicas(), lowest)));
-        lines.addAll(FieldDelta.lines(changes, FieldDelta::asChange));
+        boolean removed = changes.stream().anyMatch(each -> each.after() == null);
         return UpgradeFinding.of(
-                Verdict.RESTARTED,
-                old.ref(),
-                lines,
-                changes.stream().anyMatch(each -> each.after() == null)
-                        ? "Removing the field resets it to 1. Let the autoscaler take it over"
-                                + " first, or keep the current value with lookup."
-                        : "Keep the number of replicas, or leave the field out if an autoscaler"
-                                + " sets it.");
+                        Verdict.RESTARTED,
+                        old.ref(),
+                        "Its replicas fall from %d to %d.".formatted(old.replicas(), lowest),
+                        removed
+                                ? "Removing the field resets it to 1. Let the autoscaler take it"
+                                        + " over first, or keep the current value with lookup."
+                                : "Keep the number of replicas, or leave the field out if an"
+                                        + " autoscaler sets it.")
+                .with(FieldDelta.lines(changes, FieldDelta::asChange))
+                .warningIf(!changes.isEmpty() && !removed && lowest > 0);
     }
 
     private static @Nullable UpgradeFinding replacement(
@@ -105,9 +102,9 @@ final class RestartRule {
                     "Keep the chart's version and other changing values out of the Pod template."
                             + " Compute checksums from the data alone.";
         }
-        var lines = new ArrayList<>(List.of(summary));
-        lines.addAll(FieldDelta.lines(changes, FieldDelta::asChange));
-        return UpgradeFinding.of(Verdict.RESTARTED, ref, lines, advice);
+        return UpgradeFinding.of(Verdict.RESTARTED, ref, summary, advice)
+                .with(FieldDelta.lines(changes, FieldDelta::asChange))
+                .warningIf(!upgrade.isOperated(ref));
     }
 
     /** A checksum annotation restarts the Pods on purpose when the data that they use changes. */

@@ -1,14 +1,23 @@
 package dev.kaptan.rehearsal.judge;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reports the keys of Secrets whose values change. */
 final class SecretRule {
+
+    /** A certificate or its key (RFC 7468), or a password's hash with a new salt (bcrypt). */
+    private static final Pattern RENEWABLE = Pattern.compile("-----BEGIN |\\$2[aby]\\$\\d\\d\\$");
 
     private SecretRule() {}
 
@@ -39,34 +48,81 @@ final class SecretRule {
                             .filter(key -> !Json.text(old, "data", key).isEmpty())
                             .sorted()
                             .toList();
+            var harmful = keys.stream().filter(key -> isHarmful(next, key, upgrade)).toList();
             if (!keys.isEmpty()) {
-                var lines =
-                        new ArrayList<>(
-                                List.of(
-                                        "The value of %s changes."
-                                                .formatted(String.join(", ", keys))));
-                lines.addAll(staleUsers(ref, upgrade));
                 findings.add(
                         UpgradeFinding.of(
-                                Verdict.CHANGED_SECRET,
-                                ref,
-                                lines,
-                                "If the value is generated, read the existing one with lookup, or"
-                                        + " take it from a Secret that the user creates."));
+                                        Verdict.CHANGED_SECRET,
+                                        ref,
+                                        "The value of %s changes."
+                                                .formatted(
+                                                        String.join(
+                                                                ", ",
+                                                                harmful.isEmpty()
+                                                                        ? keys
+                                                                        : harmful)),
+                                        "If the value is generated, read the existing one with"
+                                                + " lookup, or take it from a Secret that the user"
+                                                + " creates.")
+                                .with(
+                                        staleUsers(ref, upgrade).stream()
+                                                .map(each ->
+                                                        each.ref()
+                                                                + " uses it, and is not restarted.")
+                                                .toList())
+                                .warningIf(harmful.isEmpty()));
             }
         }
         return findings;
     }
 
-    private static List<String> staleUsers(ObjectRef secret, Transition upgrade) {
-        return upgrade.after().state().workloads().stream()
+    /**
+     * A value that nobody chose does harm if something remembers the old one: a volume, or a Pod
+     * that is not restarted while others are. Any other change is a new setting.
+     */
+    private static boolean isHarmful(ObjectNode secret, String key, Transition upgrade) {
+        var ref = ObjectRef.of(secret);
+        var before = upgrade.before().state();
+        var value = decoded(secret, key);
+        if (upgrade.isOperated(ref)) {
+            return true;
+        }
+        if (RENEWABLE.matcher(value).find()) {
+            return false;
+        }
+        if (upgrade.provenance().generated().getOrDefault(ref, Set.of()).contains(key)) {
+            int stale = staleUsers(ref, upgrade).size();
+            return !before.ofKind("PersistentVolumeClaim").isEmpty()
+                    || (stale > 0 && stale < users(ref, upgrade.after().state()).size());
+        }
+        return upgrade.provenance().author() == Provenance.Author.CHART
+                && !value.strip().contains("\n")
+                && users(ref, before).stream()
+                        .anyMatch(each ->
+                                ClaimRule.keepsData(each, before)
+                                        && PodReferences.of(each.ref(), each.podSpec())
+                                                .contains(new PodReferences.Use(ref, key, false)));
+    }
+
+    static String decoded(JsonNode secret, String key) {
+        return new String(Base64.getDecoder().decode(Json.text(secret, "data", key)), UTF_8);
+    }
+
+    /** Returns the workloads that keep running, and whose Pods use a Secret. */
+    static List<Workload> users(ObjectRef secret, ClusterState state) {
+        return state.workloads().stream()
                 .filter(each ->
-                        each.isReplicated() && !RestartRule.hasLostPods(each.ref(), upgrade))
-                .filter(each -> upgrade.before().state().get(each.ref()) != null)
+                        each.isReplicated()
+                                && PodReferences.of(each.ref(), each.podSpec()).stream()
+                                        .anyMatch(use -> use.object().equals(secret)))
+                .toList();
+    }
+
+    private static List<Workload> staleUsers(ObjectRef secret, Transition upgrade) {
+        return users(secret, upgrade.after().state()).stream()
                 .filter(each ->
-                        PodReferences.of(each.ref(), each.podSpec()).stream()
-                                .anyMatch(use -> use.object().equals(secret)))
-                .map(each -> each.ref() + " uses it, and is not restarted.")
+                        !RestartRule.hasLostPods(each.ref(), upgrade)
+                                && upgrade.before().state().get(each.ref()) != null)
                 .toList();
     }
 }

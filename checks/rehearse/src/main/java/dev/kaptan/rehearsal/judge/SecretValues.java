@@ -3,7 +3,6 @@ package dev.kaptan.rehearsal.judge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.observation.timeline.TimelineRenderer;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -26,7 +25,6 @@ public final class SecretValues {
     private static final int DISTINCT_LENGTH = 8;
 
     private static final String REDACTED = "(redacted)";
-    private static final String ELLIPSIS = "...";
 
     private final Set<String> values =
             new TreeSet<>(
@@ -62,11 +60,14 @@ public final class SecretValues {
         var quoted = JsonNodeFactory.instance.stringNode(value.strip()).toString();
         var escaped = quoted.substring(1, quoted.length() - 1);
         if (value.strip().length() >= MIN_LENGTH) {
-            values.addAll(List.of(value.strip(), escaped, TimelineRenderer.escape(escaped)));
+            values.addAll(List.of(value.strip(), escaped));
         }
     }
 
-    /** Replaces the values in a text, except those that the name of an object reveals anyway. */
+    /**
+     * Replaces the values in a text, except those that the name of an object reveals anyway. The
+     * text must be neither shortened nor escaped for a report yet.
+     */
     public String redact(String text) {
         var redacted = text;
         for (var value : values) {
@@ -81,30 +82,6 @@ public final class SecretValues {
                                 REDACTED);
             }
         }
-        var parts = redacted.split(Pattern.quote(ELLIPSIS), -1);
-        for (int i = 0; i < parts.length; i++) {
-            parts[i] = withoutFragments(parts[i], i > 0, i < parts.length - 1);
-        }
-        return String.join(ELLIPSIS, parts);
-    }
-
-    /** An excerpt may begin or end within a value. */
-    private String withoutFragments(String excerpt, boolean cutAtStart, boolean cutAtEnd) {
-        int start = 0;
-        while (cutAtStart
-                && start < excerpt.length()
-                && isFragment(excerpt.substring(0, start + 1))) {
-            start++;
-        }
-        var rest = start < MIN_LENGTH ? excerpt : REDACTED + excerpt.substring(start);
-        int end = rest.length();
-        while (cutAtEnd && end > 0 && isFragment(rest.substring(end - 1))) {
-            end--;
-        }
-        return rest.length() - end < MIN_LENGTH ? rest : rest.substring(0, end) + REDACTED;
-    }
-
-    private boolean isFragment(String text) {
-        return values.stream().anyMatch(value -> value.contains(text));
+        return redacted;
     }
 }

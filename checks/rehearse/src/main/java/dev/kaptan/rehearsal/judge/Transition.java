@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a cluster went through from one version to the next.
@@ -27,6 +28,7 @@ public record Transition(
         Side after,
         ClusterState replaced,
         Map<ObjectRef, List<String>> assumptions,
+        Provenance provenance,
         boolean hasOperator) {
 
     /**
@@ -39,8 +41,13 @@ public record Transition(
             ClusterState state,
             Map<ObjectRef, Comparison> installs) {}
 
-    /** An object as it is and as a new install gives it, in the API version of its manifest. */
-    public record Comparison(ObjectNode live, ObjectNode installed) {}
+    /**
+     * An object as it is and as a new install gives it, in the API version of its manifest.
+     *
+     * @param installed has the live values of what the server allocates or keeps
+     * @param created has new ones; null if that was not tried, or is not possible beside the object
+     */
+    public record Comparison(ObjectNode live, ObjectNode installed, @Nullable ObjectNode created) {}
 
     /**
      * A write.
@@ -53,8 +60,14 @@ public record Transition(
      * What Helm or kubectl did.
      *
      * @param succeeded false if it failed, or waited for something that never happens
+     * @param postponed the objects that the tool deletes once it no longer fails
      */
-    public record Attempt(boolean succeeded, List<Rejection> rejections) {}
+    public record Attempt(boolean succeeded, List<Rejection> rejections, Set<ObjectRef> postponed) {
+
+        public Attempt(boolean succeeded, List<Rejection> rejections) {
+            this(succeeded, rejections, Set.of());
+        }
+    }
 
     /** An object that the server or the tool has refused. */
     public record Rejection(ObjectRef object, String message, List<Status.Cause> causes) {

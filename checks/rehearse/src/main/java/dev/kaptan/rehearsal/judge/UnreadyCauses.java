@@ -125,4 +125,9 @@ final class UnreadyCauses {
                                                         Json.text(container, "name"),
                                                         port)));
     }
+
+    /** Returns a cause as it reads for any container, so that workloads can share it. */
+    static String withoutContainer(String cause) {
+        return cause.replaceFirst("^Container \\S+ does not start", "A container does not start");
+    }
 }

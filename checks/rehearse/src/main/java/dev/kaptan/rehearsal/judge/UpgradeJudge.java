@@ -13,6 +13,12 @@ public final class UpgradeJudge {
             List.of(
                     RejectionRule::apply,
                     DeletionRule::apply,
+                    ClaimRule::apply,
+                    UpgradeJudge::ignoredValues,
+                    ExposureRule::apply,
+                    ApiRule::apply,
+                    ReferenceRule::apply,
+                    PermissionRule::apply,
                     ReadinessRule::apply,
                     EndpointRule::apply,
                     SecretRule::apply,
@@ -50,8 +56,11 @@ public final class UpgradeJudge {
                 first.object(),
                 first.warning(),
                 Stream.concat(first.cause().stream(), second.cause().stream()).distinct().toList(),
+                Stream.concat(first.details().stream(), second.details().stream())
+                        .distinct()
+                        .toList(),
                 first.source(),
-                first.advice().equals(second.advice())
+                first.advice().contains(second.advice())
                         ? first.advice()
                         : first.advice() + " " + second.advice());
     }
@@ -71,6 +80,27 @@ public final class UpgradeJudge {
         return state.workloads().stream()
                 .filter(each -> !each.isDone())
                 .map(each -> each.ref() + ": " + String.join(" ", UnreadyCauses.of(each, state)))
+                .toList();
+    }
+
+    private static List<UpgradeFinding> ignoredValues(Transition upgrade) {
+        return upgrade.provenance().ignored().stream()
+                .map(value ->
+                        UpgradeFinding.of(
+                                        Verdict.IGNORED,
+                                        new ObjectRef("helm.sh", "Value", "", value.path()),
+                                        "The new %s does not read this value, which took effect in the old one."
+                                                .formatted(
+                                                        value.subchart().isEmpty()
+                                                                ? "chart"
+                                                                : "subchart " + value.subchart()),
+                                        "Go on reading the old name, or make the templates fail if"
+                                                + " it is set.")
+                                .with(
+                                        List.of(
+                                                "It decided "
+                                                        + String.join(", ", value.fields())
+                                                        + ".")))
                 .toList();
     }
 }

@@ -59,7 +59,7 @@ public record Workload(ObjectRef ref, ObjectNode object) {
         return !ref.kind().matches("Job|CronJob|Pod");
     }
 
-    int replicas() {
+    public int replicas() {
         return Json.at(object, "spec", "replicas").asInt(1);
     }
 

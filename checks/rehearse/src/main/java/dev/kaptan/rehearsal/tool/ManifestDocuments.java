@@ -3,8 +3,8 @@ package dev.kaptan.rehearsal.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.client.manifest.ManifestException;
+import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
@@ -64,9 +64,9 @@ public final class ManifestDocuments {
      *
      * @throws IllegalArgumentException if it is malformed
      */
-    static List<Manifest> parse(String source, String text) {
+    public static List<Manifest> parse(String source, String text) {
         var found = new ArrayList<Manifest>();
-        for (var document : SEPARATOR.split(text, -1)) {
+        for (var document : split(text)) {
             if (document.lines()
                     .map(String::strip)
                     .allMatch(line -> line.isEmpty() || line.startsWith("#"))) {
@@ -75,16 +75,11 @@ public final class ManifestDocuments {
             var template = HELM_SOURCE.matcher(document);
             var own = template.find() ? template.group(1) : source;
             try {
-                add(own, Yaml.parse(document.getBytes(UTF_8)), found);
-            } catch (MalformedBodyException malformed) {
+                ManifestParser.documents(own, document).forEach(each -> add(own, each, found));
+            } catch (ManifestException malformed) {
                 // Further lines, and so the cause, quote the document, which may be a Secret.
                 throw new IllegalArgumentException(
-                        own
-                                + ": "
-                                + String.valueOf(malformed.getMessage())
-                                        .lines()
-                                        .findFirst()
-                                        .orElse(""));
+                        String.valueOf(malformed.getMessage()).lines().findFirst().orElse(own));
             }
         }
         return found;
@@ -101,5 +96,10 @@ public final class ManifestDocuments {
             throw new IllegalArgumentException(
                     source + ": expected an object with apiVersion and kind");
         }
+    }
+
+    /** Returns the text of each document. */
+    public static List<String> split(String text) {
+        return List.of(SEPARATOR.split(text, -1));
     }
 }

@@ -1,9 +1,11 @@
 package dev.kaptan.rehearsal.tool;
 
+import dev.kaptan.observation.manifest.AssumedKind;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.judge.Transition;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,9 @@ public record ToolOutput(int exitCode, String text) {
                             + " into the current release.*)");
     private static final Pattern ERROR =
             Pattern.compile("(?i)^(error\\b|fatal:|The \\S+ \"[^\"]*\" is invalid)");
+    private static final Pattern API_VERSION =
+            Pattern.compile(
+                    "((?:[a-z0-9-]+\\.)+[a-z]+)/(v\\d+(?:(?:alpha|beta)\\d+)?)(?:/([A-Z]\\w*))?");
     private static final int MAX_LINES = 4;
 
     public boolean succeeded() {
@@ -80,5 +85,34 @@ public record ToolOutput(int exitCode, String text) {
                         .collect(Collectors.joining(" "))
                         .replaceFirst("(?i)^(error|fatal): ((UPGRADE|INSTALLATION) FAILED: )?", "");
         return error.isEmpty() ? "it exited with code " + exitCode : error;
+    }
+
+    /**
+     * Returns the custom kinds that a chart's own error asks for, as after a test of {@code
+     * .Capabilities}. If it names only a group, the kind is a placeholder.
+     */
+    public static List<AssumedKind> wantedKinds(String error) {
+        return !error.contains("execution error")
+                ? List.of()
+                : API_VERSION
+                        .matcher(error)
+                        .results()
+                        .map(found ->
+                                new AssumedKind(
+                                        found.group(1),
+                                        found.group(2),
+                                        Objects.requireNonNullElse(found.group(3), "Placeholder")))
+                        .filter(AssumedKind::isPossible)
+                        .distinct()
+                        .toList();
+    }
+
+    /**
+     * Returns whether a chart has refused its values on purpose, by {@code fail}, {@code required}
+     * or its schema.
+     */
+    public boolean refusesValues() {
+        return text.contains("execution error at")
+                || text.contains("values don't meet the specifications");
     }
 }

@@ -2,155 +2,17 @@ package dev.kaptan.rehearsal.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.status.Status;
-import dev.kaptan.observation.manifest.Manifest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tools.jackson.databind.node.ObjectNode;
-
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Judges written histories, without a cluster. */
-class UpgradeJudgeTest {
-
-    private static final String READY = "conditions: [{type: Ready, status: 'True'}]";
-    private static final String CONTAINER =
-            "containers: [{name: main, ports: [{name: http, protocol: TCP}]}]";
-
-    private List<ObjectNode> before = List.of();
-    private final List<Transition.Change> changes = new ArrayList<>();
-    private final List<Transition.Rejection> rejections = new ArrayList<>();
-    private final Map<ObjectRef, Transition.Comparison> installsBefore = new HashMap<>();
-    private final Map<ObjectRef, Transition.Comparison> installsAfter = new HashMap<>();
-    private List<ObjectNode> replaced = List.of();
-    private boolean hasOperator;
-
-    private static ObjectNode object(String apiVersion, String kind, String name, String fields) {
-        var object =
-                Yaml.parseObject(
-                        ("# YAML\n{apiVersion: %s, kind: %s, %s}"
-                                        .formatted(apiVersion, kind, fields))
-                                .getBytes(UTF_8));
-        Json.ensureObject(object, "metadata")
-                .put("name", name)
-                .put("namespace", "default")
-                .put("uid", kind + name);
-        return object;
-    }
-
-    private static ObjectNode workload(String kind, int replicas, int ready, String template) {
-        return object(
-                "apps/v1",
-                kind,
-                "web",
-                "spec: {replicas: %d, template: {%s}}, status: {replicas: %1$d, updatedReplicas: %1$d, readyReplicas: %d}"
-                        .formatted(replicas, template, ready));
-    }
-
-    private static ObjectNode deployment(String template) {
-        return workload("Deployment", 1, 1, template);
-    }
-
-    private static ObjectNode pod(String name, String spec, String status) {
-        return object(
-                "v1",
-                "Pod",
-                name,
-                "metadata: {labels: {app: web}, ownerReferences: [{apiVersion: apps/v1, uid: Deploymentweb, controller: true}]}, spec: {%s}, status: {%s}"
-                        .formatted(spec, status));
-    }
-
-    private static ObjectNode readyPod(String name) {
-        return pod(name, CONTAINER, READY);
-    }
-
-    private static ObjectNode waitingPod(String name, String message) {
-        return pod(
-                name,
-                CONTAINER,
-                "containerStatuses: [{name: main, state: {waiting: {reason: CreateContainerConfigError, message: '%s'}}}]"
-                        .formatted(message));
-    }
-
-    private static ObjectNode service(String target) {
-        return object(
-                "v1",
-                "Service",
-                "web",
-                "spec: {selector: {app: web}, ports: [{port: 80, protocol: TCP, targetPort: %s}]}"
-                        .formatted(target));
-    }
-
-    private static ObjectNode secret(String name, String data) {
-        return object("v1", "Secret", name, "data: {%s}".formatted(data));
-    }
-
-    private void given(ObjectNode... objects) {
-        before = List.of(objects);
-    }
-
-    private void write(ObjectNode... objects) {
-        Stream.of(objects)
-                .forEach(each -> changes.add(new Transition.Change(ObjectRef.of(each), each)));
-    }
-
-    private void delete(ObjectNode object) {
-        changes.add(new Transition.Change(ObjectRef.of(object), null));
-    }
-
-    private Transition.Side side(
-            Collection<ObjectNode> objects, Map<ObjectRef, Transition.Comparison> installs) {
-        var manifests =
-                objects.stream()
-                        .filter(each -> !hasOperator)
-                        .collect(
-                                Collectors.toMap(
-                                        ObjectRef::of, each -> new Manifest("app.yaml", each)));
-        return new Transition.Side(manifests, new ClusterState(objects, Map.of()), installs);
-    }
-
-    /** Returns each finding as one line. */
-    private List<String> findings() {
-        var objects = new HashMap<ObjectRef, ObjectNode>();
-        before.forEach(each -> objects.put(ObjectRef.of(each), each));
-        changes.forEach(each -> objects.compute(each.ref(), (ref, old) -> each.object()));
-        var old = side(before, installsBefore);
-        var next = side(objects.values(), installsAfter);
-        replaced.forEach(each -> objects.put(ObjectRef.of(each), each));
-        return UpgradeJudge.judge(
-                        new Transition(
-                                old.state(),
-                                old,
-                                changes,
-                                new Transition.Attempt(rejections.isEmpty(), rejections),
-                                next,
-                                new ClusterState(objects.values(), Map.of()),
-                                Map.of(),
-                                hasOperator))
-                .stream()
-                .map(each ->
-                        "%s %s%s: %s"
-                                .formatted(
-                                        each.verdict().id(),
-                                        each.object(),
-                                        each.warning() ? "?" : "",
-                                        String.join(" ", each.cause())))
-                .toList();
-    }
+class UpgradeJudgeTest extends WrittenHistory {
 
     @Test
     void aRollingUpdateOfTheImageIsSafe() {
@@ -170,15 +32,15 @@ class UpgradeJudgeTest {
         assertThat(findings())
                 .singleElement()
                 .asString()
-                .startsWith("gap Service/web: ")
+                .startsWith("gap Service/web?: ")
                 .contains("Deployment/web");
     }
 
     @ParameterizedTest
     @CsvSource({"1, gap Service/web?:", "0, gap Service/web:"})
     void aGapThatTheStrategyHasAlwaysAllowedIsAWarning(int earlier, String heading) {
-        var old = deployment("spec: {image: one}");
-        var next = deployment("spec: {image: two}");
+        var old = workload("Deployment", 2, 2, "spec: {image: one}");
+        var next = workload("Deployment", 2, 2, "spec: {image: two}");
         Json.ensureObject(old, "spec", "strategy", "rollingUpdate").put("maxUnavailable", earlier);
         Json.ensureObject(next, "spec", "strategy", "rollingUpdate").put("maxUnavailable", 1);
         given(service("http"), old, readyPod("a"));
@@ -299,7 +161,7 @@ class UpgradeJudgeTest {
 
         assertThat(findings())
                 .hasSize(reported ? 1 : 0)
-                .allMatch(each -> each.startsWith("restarted Deployment/web"));
+                .allMatch(each -> each.startsWith("restarted Deployment/web?"));
     }
 
     @Test
@@ -370,7 +232,7 @@ class UpgradeJudgeTest {
                 .containsExactly(
                         "deleted Secret/lost: It is deleted, and no other Secret has the value of"
                                 + " token.",
-                        "changed-secret Secret/changed: The value of password changes.");
+                        "changed-secret Secret/changed?: The value of password changes.");
     }
 
     @Test
@@ -379,8 +241,9 @@ class UpgradeJudgeTest {
         given(live);
         installsBefore.put(
                 ObjectRef.of(live),
-                new Transition.Comparison(live, secret("login", "removed: Yg==")));
-        installsAfter.put(ObjectRef.of(live), new Transition.Comparison(live, secret("login", "")));
+                new Transition.Comparison(live, secret("login", "removed: Yg=="), null));
+        installsAfter.put(
+                ObjectRef.of(live), new Transition.Comparison(live, secret("login", ""), null));
 
         assertThat(findings())
                 .containsExactly(
@@ -421,11 +284,10 @@ class UpgradeJudgeTest {
     }
 
     @Test
-    void aSecretValueIsRedactedWithinAWordAndWhereAnExcerptCutsIt() {
+    void aSecretValueIsRedactedWithinAWord() {
         var secrets = new SecretValues();
         secrets.add(object("v1", "Secret", "db", "stringData: {a: correct-horse}"));
 
-        assertThat(secrets.redact("mysql -pcorrect-horse ...t-horse and correct-h... or so..."))
-                .isEqualTo("mysql -p(redacted) ...(redacted) and (redacted)... or so...");
+        assertThat(secrets.redact("mysql -pcorrect-horse")).isEqualTo("mysql -p(redacted)");
     }
 }

@@ -51,7 +51,12 @@ public final class ManifestParser {
         return List.copyOf(found.objects);
     }
 
-    private static List<JsonNode> documents(String file, String text) {
+    /**
+     * Returns the documents of a text, whatever they hold.
+     *
+     * @throws ManifestException if it is malformed
+     */
+    public static List<JsonNode> documents(String file, String text) {
         if (text.stripLeading().startsWith("{")) {
             try {
                 return JsonMapper.shared()

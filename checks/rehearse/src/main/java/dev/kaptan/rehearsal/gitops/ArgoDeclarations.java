@@ -1,0 +1,333 @@
+package dev.kaptan.rehearsal.gitops;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.tool.Charts;
+import dev.kaptan.rehearsal.tool.Kustomizations;
+import dev.kaptan.rehearsal.tool.ManifestDocuments;
+import dev.kaptan.rehearsal.tool.SourceTree;
+import dev.kaptan.rehearsal.tool.SyncPolicy;
+import dev.kaptan.rehearsal.tool.Tools;
+import dev.kaptan.rehearsal.tool.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads an Application of Argo CD, which renders charts with {@code helm template}. */
+final class ArgoDeclarations {
+
+    /** {@code [OLD=]NAME[:TAG][@DIGEST]} */
+    private static final Pattern IMAGE =
+            Pattern.compile("(?:([^=]+)=)?(.+?)(?::([^:/@]+))?(?:@(.+))?");
+
+    private final Repository repository;
+    private final ObjectNode application;
+    private final JsonNode spec;
+    private final List<JsonNode> sources;
+    private final String namespace;
+
+    ArgoDeclarations(Repository repository, ObjectNode application) {
+        this.repository = repository;
+        this.application = application;
+        spec = application.path("spec");
+        sources =
+                spec.path("sources").isEmpty()
+                        ? List.of(spec.path("source"))
+                        : spec.path("sources").valueStream().toList();
+        var destination = Json.text(spec, "destination", "namespace");
+        namespace = destination.isEmpty() ? "default" : destination;
+    }
+
+    Declaration application() throws IOException {
+        var ref = ObjectRef.of(application);
+        var directories = new TreeSet<Path>();
+        var files = new TreeSet<Path>();
+        var tree = repository.tree();
+        for (var source : sources) {
+            var directory =
+                    source.has("path") && isOwn(source)
+                            ? repository.resolve(Json.text(source, "path"))
+                            : null;
+            if (directory != null) {
+                directories.add(directory);
+                files.addAll(
+                        Charts.isChart(directory)
+                                ? Charts.files(tree, directory)
+                                : Kustomizations.fileOf(directory) != null
+                                        ? Kustomizations.inputs(tree, directory, overlay(source))
+                                        : manifestFiles(tree, directory, source));
+            }
+            for (var name : Json.strings(Json.at(source, "helm", "valueFiles"))) {
+                if (name.startsWith("$")
+                        ? isOwn(referenced(name), name.replaceFirst("[^/]*", ""))
+                        : directory != null) {
+                    files.addAll(
+                            tree.files(
+                                    name.matches("[$/].*") || directory == null
+                                            ? repository.resolve(name.replaceFirst("^\\$[^/]*", ""))
+                                            : tree.resolve(directory, name)));
+                }
+            }
+        }
+        var options = Json.strings(Json.at(spec, "syncPolicy", "syncOptions"));
+        // A manual sync prunes on request, and must be as safe.
+        var automated = Json.at(spec, "syncPolicy", "automated");
+        var policy =
+                new SyncPolicy.ArgoCd(
+                        !automated.isObject() || automated.path("prune").asBoolean(false),
+                        options,
+                        spec.path("ignoreDifferences"));
+        boolean cascades =
+                Json.strings(Json.at(application, "metadata", "finalizers")).stream()
+                        .anyMatch(
+                                each -> each.startsWith("resources-finalizer.argocd.argoproj.io"));
+        return new Declaration(
+                new Release.Target(
+                        ref.kind() + "/" + ref.name(),
+                        releaseName(
+                                sources.stream()
+                                        .filter(each -> each.has("helm"))
+                                        .findFirst()
+                                        .orElse(spec)),
+                        namespace),
+                List.of(sources, policy, namespace),
+                directories,
+                files,
+                Map.of(),
+                Map.of("destination's namespace", namespace),
+                (tools, version) -> render(policy, tools, version),
+                cascades
+                        ? new Version.Synced(
+                                "its removal",
+                                List.of(),
+                                new SyncPolicy.ArgoCd(true, options, Json.array()),
+                                null)
+                        : null);
+    }
+
+    private String releaseName(JsonNode source) {
+        return Json.at(source, "helm", "releaseName").asString(ObjectRef.of(application).name());
+    }
+
+    private boolean isOwn(JsonNode source) throws IOException {
+        return isOwn(source, Json.text(source, "path"));
+    }
+
+    private boolean isOwn(JsonNode source, String path) throws IOException {
+        return !source.has("chart")
+                && !Json.text(source, "repoURL").startsWith("oci://")
+                && repository.isOwn(
+                        Json.text(source, "repoURL"), Json.text(source, "targetRevision"), path);
+    }
+
+    private SourceTree treeOf(JsonNode source, String path, Tools tools)
+            throws IOException, InterruptedException {
+        return isOwn(source, path)
+                ? repository.tree()
+                : SourceTree.fetch(
+                        Json.text(source, "repoURL"),
+                        source.path("targetRevision").asString("HEAD"),
+                        tools);
+    }
+
+    /** Returns the source that a path such as {@code $values/app.yaml} starts in. */
+    private JsonNode referenced(String path) {
+        return sources.stream()
+                .filter(each -> path.startsWith("$" + Json.text(each, "ref") + "/"))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("no source has the ref of " + path));
+    }
+
+    /** Of several sources with the same object, the last one counts. */
+    private Version render(SyncPolicy policy, Tools tools, String kubernetesVersion)
+            throws IOException, InterruptedException {
+        var manifests = new ArrayList<Manifest>();
+        Version.Chart first = null;
+        for (var source : sources) {
+            if (source.has("plugin")) {
+                throw new IllegalArgumentException("its source needs a plugin, which is not run");
+            }
+            var url = Json.text(source, "repoURL");
+            var path = Json.text(source, "path");
+            boolean packaged = source.has("chart") || url.startsWith("oci://");
+            if (!packaged && !source.has("path")) {
+                continue;
+            }
+            var charts = new Charts(tools);
+            var tree = packaged ? null : treeOf(source, path, tools);
+            var local =
+                    tree == null
+                            ? charts.pull(
+                                    url.contains("://") ? url : "oci://" + url,
+                                    url.startsWith("oci://") && source.has("path")
+                                            ? ""
+                                            : Json.text(source, "chart"),
+                                    Json.text(source, "targetRevision"),
+                                    List.of())
+                            : Repository.resolve(tree, path);
+            var own = new ArrayList<Manifest>();
+            if (tree == null || Charts.isChart(local)) {
+                var helm = tools.forRelease(releaseName(source), namespace);
+                var chart = chart(source, tree, local, helm);
+                own.addAll(
+                        Json.at(source, "helm", "skipCrds").asBoolean(false)
+                                ? List.of()
+                                : chart.crds());
+                own.addAll(helm.render(chart, kubernetesVersion));
+                first = first == null ? chart : first;
+            } else if (Kustomizations.fileOf(local) != null) {
+                own.addAll(
+                        ManifestDocuments.parse(
+                                tree.nameOf(local),
+                                Kustomizations.build(tree, local, overlay(source), tools)));
+            } else {
+                for (var file : manifestFiles(tree, local, source)) {
+                    if (file.toString().endsWith(".jsonnet")) {
+                        throw new IllegalArgumentException(
+                                tree.nameOf(file) + " is Jsonnet, which is not run");
+                    }
+                    own.addAll(ManifestDocuments.read(file, tree.nameOf(file)));
+                }
+            }
+            manifests.removeIf(each -> each.among(own) != null);
+            manifests.addAll(own);
+        }
+        return new Version.Synced(ObjectRef.of(application).name(), manifests, policy, first);
+    }
+
+    /**
+     * @param tree null if the chart is an archive
+     */
+    private Version.Chart chart(JsonNode source, @Nullable SourceTree tree, Path local, Tools tools)
+            throws IOException, InterruptedException {
+        var charts = new Charts(tools);
+        var helm = source.path("helm");
+        if (helm.has("fileParameters")) {
+            throw new IllegalArgumentException("fileParameters are not supported");
+        }
+        var names = Json.strings(helm.path("valueFiles"));
+        var directory =
+                tree == null && !names.stream().allMatch(each -> each.startsWith("$"))
+                        ? charts.unpack(local)
+                        : local;
+        var home = tree == null ? new SourceTree(directory) : tree;
+        var values = new ArrayList<String>();
+        for (var name : names) {
+            var inner = name.replaceFirst("^\\$[^/]*", "");
+            var file =
+                    name.startsWith("$")
+                            ? Repository.resolve(treeOf(referenced(name), inner, tools), inner)
+                            : name.startsWith("/")
+                                    ? Repository.resolve(home, name)
+                                    : home.resolve(directory, name);
+            if (Files.exists(file)) {
+                values.add("--values=" + file);
+            } else if (!helm.path("ignoreMissingValueFiles").asBoolean(false)) {
+                throw new IllegalArgumentException(
+                        "the values file %s does not exist".formatted(name));
+            }
+        }
+        values.add(
+                "--values="
+                        + tools.write(
+                                List.of(
+                                        helm.path("valuesObject").isObject()
+                                                ? helm.path("valuesObject")
+                                                : Charts.parse(
+                                                        Json.text(helm, "values")
+                                                                .getBytes(UTF_8)))));
+        helm.path("parameters")
+                .forEach(each ->
+                        values.add(
+                                "--set%s=%s=%s"
+                                        .formatted(
+                                                each.path("forceString").asBoolean(false)
+                                                        ? "-string"
+                                                        : "",
+                                                Json.text(each, "name"),
+                                                Json.text(each, "value").startsWith("{")
+                                                        ? Json.text(each, "value")
+                                                        : Json.text(each, "value")
+                                                                .replaceAll(
+                                                                        "(?<!\\\\),", "\\\\,"))));
+        if (tree != null) {
+            Charts.files(tree, local);
+        }
+        return charts.load(
+                tree == null
+                        ? Json.text(source, "chart") + " " + Json.text(source, "targetRevision")
+                        : tree.nameOf(local),
+                tree == null ? local : charts.complete(tree, local, local),
+                values);
+    }
+
+    private static ObjectNode overlay(JsonNode source) {
+        var settings = source.path("kustomize");
+        var overlay = Json.object();
+        Stream.of(
+                        "namePrefix",
+                        "nameSuffix",
+                        "namespace",
+                        "commonLabels",
+                        "commonAnnotations",
+                        "replicas",
+                        "patches",
+                        "components")
+                .filter(settings::hasNonNull)
+                .forEach(each -> overlay.set(each, settings.path(each)));
+        for (var image : Json.strings(settings.path("images"))) {
+            var parts = IMAGE.matcher(image);
+            if (parts.matches()) {
+                var entry =
+                        overlay.withArrayProperty("images")
+                                .addObject()
+                                .put(
+                                        "name",
+                                        Objects.requireNonNullElse(parts.group(1), parts.group(2)))
+                                .put("newName", parts.group(2));
+                entry.put("newTag", parts.group(3)).put("digest", parts.group(4));
+            }
+        }
+        return overlay;
+    }
+
+    private static List<Path> manifestFiles(SourceTree tree, Path directory, JsonNode source)
+            throws IOException {
+        var settings = source.path("directory");
+        return tree.files(directory).stream()
+                .filter(file -> {
+                    var name = directory.relativize(file).toString();
+                    return name.matches(".*\\.(ya?ml|json|jsonnet)")
+                            && (settings.path("recurse").asBoolean(false) || !name.contains("/"))
+                            && (Json.text(settings, "include").isEmpty()
+                                    || matches(Json.text(settings, "include"), name))
+                            && !matches(Json.text(settings, "exclude"), name);
+                })
+                .toList();
+    }
+
+    /** In Argo CD's patterns, a star also matches a slash. */
+    private static boolean matches(String glob, String name) {
+        return FileSystems.getDefault()
+                .getPathMatcher("glob:" + glob.replaceAll("\\*+", "**"))
+                .matches(Path.of(name));
+    }
+}

@@ -1,0 +1,424 @@
+package dev.kaptan.rehearsal.gitops;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.tool.Charts;
+import dev.kaptan.rehearsal.tool.Kustomizations;
+import dev.kaptan.rehearsal.tool.ManifestDocuments;
+import dev.kaptan.rehearsal.tool.SourceTree;
+import dev.kaptan.rehearsal.tool.SyncPolicy;
+import dev.kaptan.rehearsal.tool.Tools;
+import dev.kaptan.rehearsal.tool.Version;
+import dev.kaptan.service.Sha256;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads Flux's Kustomizations and HelmReleases, by the rules of their controllers. */
+final class FluxDeclarations {
+
+    private static final Pattern VARIABLE =
+            Pattern.compile("(\\$?)\\$\\{([A-Za-z_]\\w*)(:?[-=]|//?)?([^${}]*)}");
+    private static final int MAX_NAME_LENGTH = 53;
+    private static final int NAME_HASH_LENGTH = 12;
+
+    private final Repository repository;
+    private final String scope;
+    private final ObjectRef ref;
+    private final JsonNode spec;
+    private final String namespace;
+    private final Map<String, String> assumed = new LinkedHashMap<>();
+
+    FluxDeclarations(Repository repository, String scope, ObjectNode object) {
+        this.repository = repository;
+        this.scope = scope;
+        ref = ObjectRef.of(object);
+        spec = object.path("spec");
+        namespace = ref.namespace().isEmpty() ? "default" : ref.namespace();
+    }
+
+    private JsonNode find(JsonNode reference, String defaultNamespace) {
+        var found =
+                repository.find(
+                        scope,
+                        Json.text(reference, "kind"),
+                        reference.path("namespace").asString(defaultNamespace),
+                        Json.text(reference, "name"));
+        return found == null ? MissingNode.getInstance() : found;
+    }
+
+    /**
+     * Flux's own source is often not in the repository, or is an artifact that is built from it.
+     */
+    private boolean isOwn(JsonNode source, String path) throws IOException {
+        boolean git = Json.text(source, "kind").equals("GitRepository");
+        var pin = Json.at(source, "spec", "ref");
+        return !(git && (pin.has("tag") || pin.has("semver")))
+                && repository.isOwn(
+                        Json.text(source, "spec", "url"), git ? revisionOf(source) : "", path);
+    }
+
+    private static String revisionOf(JsonNode source) {
+        return Stream.of("commit", "name", "tag", "branch")
+                .map(each -> Json.text(source, "spec", "ref", each))
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse("master");
+    }
+
+    private static SourceTree fetch(JsonNode source, Tools tools)
+            throws IOException, InterruptedException {
+        if (!Json.text(source, "kind").equals("GitRepository")
+                || Json.at(source, "spec", "ref").has("semver")) {
+            throw new IllegalArgumentException(
+                    "its source %s is not supported".formatted(ObjectRef.of(source)));
+        }
+        return SourceTree.fetch(Json.text(source, "spec", "url"), revisionOf(source), tools);
+    }
+
+    Declaration kustomization(Tools finding) throws IOException, InterruptedException {
+        var source = find(spec.path("sourceRef"), namespace);
+        var path = Json.text(spec, "path");
+        boolean own = isOwn(source, path);
+        var packed = own ? packed(repository.tree(), source, path, finding) : null;
+        var overlay = Json.object();
+        Stream.of("patches", "images", "components", "namePrefix", "nameSuffix")
+                .filter(spec::hasNonNull)
+                .forEach(each -> overlay.set(each, spec.path(each)));
+        if (spec.hasNonNull("targetNamespace")) {
+            overlay.set("namespace", spec.path("targetNamespace"));
+        }
+        var variables = variables();
+        boolean guessed = !assumed.isEmpty();
+        var policy =
+                new SyncPolicy.Flux(
+                        spec.path("prune").asBoolean(false), spec.path("force").asBoolean(false));
+        var deletion = spec.path("deletionPolicy").asString("MirrorPrune");
+        return new Declaration(
+                new Release.Target(
+                        ref.kind() + "/" + namespace + "/" + ref.name(),
+                        "app",
+                        spec.path("targetNamespace").asString("default")),
+                List.of(overlay, policy, variables, path, own ? "" : source.path("spec")),
+                own ? Set.of(repository.resolve(path)) : Set.of(),
+                packed != null
+                        ? Kustomizations.inputs(packed, repository.resolve(path), overlay)
+                        : Set.of(),
+                assumed,
+                Map.of(),
+                (tools, version) -> {
+                    var tree =
+                            packed != null
+                                    ? packed
+                                    : packed(fetch(source, tools), source, path, tools);
+                    var directory = Repository.resolve(tree, path);
+                    var label = tree.nameOf(directory);
+                    var manifests = new ArrayList<Manifest>();
+                    for (var text :
+                            ManifestDocuments.split(
+                                    Kustomizations.build(tree, directory, overlay, tools))) {
+                        boolean literal =
+                                (variables.isEmpty() && !guessed)
+                                        || text.matches(
+                                                "(?s).*\\n"
+                                                    + "    kustomize.toolkit.fluxcd.io/substitute:"
+                                                    + " disabled\\n.*");
+                        manifests.addAll(
+                                ManifestDocuments.parse(
+                                        label,
+                                        literal ? text : substitute(text, variables, guessed)));
+                    }
+                    return new Version.Synced(label, manifests, policy, null);
+                },
+                deletion.equals("Orphan") || (deletion.equals("MirrorPrune") && !policy.prune())
+                        ? null
+                        : new Version.Synced(
+                                "its removal", List.of(), new SyncPolicy.Flux(true, false), null));
+    }
+
+    /** A kustomization names its files, so what the source ignores matters only without one. */
+    private static SourceTree packed(SourceTree tree, JsonNode source, String path, Tools tools)
+            throws IOException, InterruptedException {
+        return Kustomizations.fileOf(Repository.resolve(tree, path)) != null
+                ? tree
+                : tree.ignoring(Json.text(source, "spec", "ignore"), tools);
+    }
+
+    private Map<String, String> variables() {
+        var variables = new TreeMap<String, String>();
+        for (var reference : Json.at(spec, "postBuild", "substituteFrom")) {
+            variables.putAll(dataOf(reference, "The variables of %s have made-up values."));
+        }
+        Json.at(spec, "postBuild", "substitute")
+                .forEachEntry((name, value) -> variables.put(name, value.asString("")));
+        return variables;
+    }
+
+    /**
+     * Returns the data of a ConfigMap or Secret; none if it is encrypted, or not in the repository.
+     */
+    private Map<String, String> dataOf(JsonNode reference, String assumption) {
+        var object = find(reference, namespace);
+        var data = new HashMap<String, String>();
+        if (object.has("sops")
+                || (object.isMissingNode() && !reference.path("optional").asBoolean(false))) {
+            assumed.put(
+                    assumption.formatted(
+                            Json.text(reference, "kind") + "/" + Json.text(reference, "name")),
+                    Sha256.hex(object.toString()));
+            return data;
+        }
+        boolean encoded = Json.text(object, "kind").equals("Secret");
+        object.path("data")
+                .forEachEntry((key, value) ->
+                        data.put(
+                                key,
+                                encoded
+                                        ? new String(
+                                                Base64.getMimeDecoder().decode(value.asString("")),
+                                                UTF_8)
+                                        : value.asString("")));
+        object.path("stringData").forEachEntry((key, value) -> data.put(key, value.asString("")));
+        return data;
+    }
+
+    /**
+     * Replaces {@code ${NAME}}, with a default or a replacement as in Bash.
+     *
+     * @param guess whether an unknown variable gets a value that is made from its name, instead of
+     *     an empty one
+     */
+    static String substitute(String text, Map<String, String> variables, boolean guess) {
+        return VARIABLE.matcher(text)
+                .replaceAll(found -> {
+                    var operator = Objects.requireNonNullElse(found.group(3), "");
+                    var value = variables.getOrDefault(found.group(2), "");
+                    if (!found.group(1).isEmpty()) {
+                        value = found.group().substring(1);
+                    } else if (operator.matches(":?[-=]")) {
+                        value = value.isEmpty() ? found.group(4) : value;
+                    } else if (guess && !variables.containsKey(found.group(2))) {
+                        value = found.group(2).toLowerCase(Locale.ROOT).replace('_', '-');
+                    } else if (operator.startsWith("/")) {
+                        var parts = (found.group(4) + "/").split("/", -1);
+                        value =
+                                operator.equals("//")
+                                        ? value.replace(parts[0], parts[1])
+                                        : value.replaceFirst(
+                                                Pattern.quote(parts[0]),
+                                                Matcher.quoteReplacement(parts[1]));
+                    }
+                    return Matcher.quoteReplacement(value);
+                });
+    }
+
+    Declaration helmRelease() throws IOException {
+        var targetNamespace = Json.text(spec, "targetNamespace");
+        var name =
+                shortened(
+                        spec.path("releaseName")
+                                .asString(
+                                        targetNamespace.isEmpty()
+                                                ? ref.name()
+                                                : targetNamespace + "-" + ref.name()));
+        var where = targetNamespace.isEmpty() ? namespace : targetNamespace;
+        var referenced = find(spec.path("chartRef"), namespace);
+        boolean artifact = Json.text(spec, "chartRef", "kind").equals("OCIRepository");
+        var chart = spec.has("chartRef") ? referenced.path("spec") : Json.at(spec, "chart", "spec");
+        var source =
+                artifact
+                        ? referenced
+                        : find(
+                                chart.path("sourceRef"),
+                                referenced.path("metadata").path("namespace").asString(namespace));
+        var path = Json.text(chart, "chart");
+        var sourceKind = artifact ? "OCIRepository" : Json.text(chart, "sourceRef", "kind");
+        boolean inTree = sourceKind.matches("GitRepository|Bucket");
+        boolean own = inTree && isOwn(source, path);
+        var valuesFiles = Json.strings(chart.path("valuesFiles"));
+        var files = new TreeSet<Path>();
+        if (own) {
+            files.addAll(Charts.files(repository.tree(), repository.resolve(path)));
+            for (var each : valuesFiles) {
+                files.addAll(repository.tree().files(repository.resolve(each)));
+            }
+        }
+        var assignments = new ArrayList<String>();
+        var values = values(assignments);
+        if (!spec.path("postRenderers").isEmpty()) {
+            assumed.put(
+                    "Its postRenderers change nothing that matters.",
+                    Sha256.hex(spec.path("postRenderers").toString()));
+        }
+        return new Declaration(
+                new Release.Target(
+                        "helm/%s/%s/%s"
+                                .formatted(
+                                        spec.path("storageNamespace").asString(namespace),
+                                        where,
+                                        name),
+                        name,
+                        where),
+                List.of(
+                        chart,
+                        own ? "" : source.path("spec"),
+                        values,
+                        assignments,
+                        spec.path("upgrade")),
+                Set.of(),
+                files,
+                assumed,
+                sourceKind.equals("HelmRepository")
+                        ? Map.of("chart's name, for which Flux uninstalls the release first", path)
+                        : Map.of(),
+                (tools, version) -> {
+                    var charts = new Charts(tools);
+                    var tree = !inTree ? null : own ? repository.tree() : fetch(source, tools);
+                    var local =
+                            tree == null
+                                    ? pull(charts, source, chart, artifact)
+                                    : Repository.resolve(tree, path);
+                    if (tree != null) {
+                        Charts.files(tree, local);
+                        local = charts.complete(tree, local, local);
+                    } else if (!valuesFiles.isEmpty()) {
+                        local = charts.unpack(local);
+                        tree = new SourceTree(local);
+                    }
+                    var options = new ArrayList<String>();
+                    for (var each : valuesFiles) {
+                        options.add(
+                                "--values="
+                                        + Repository.resolve(Objects.requireNonNull(tree), each));
+                    }
+                    options.add("--values=" + tools.write(List.of(values)));
+                    options.addAll(assignments);
+                    return withUpgradeSettings(
+                            charts.load(
+                                    (path + " " + Json.text(chart, "version")).strip()
+                                            + (artifact ? "the chart" : ""),
+                                    local,
+                                    options),
+                            tools);
+                },
+                new Version.Uninstalled("its removal"));
+    }
+
+    private static String shortened(String name) {
+        return name.length() <= MAX_NAME_LENGTH
+                ? name
+                : name.substring(0, MAX_NAME_LENGTH - NAME_HASH_LENGTH - 1)
+                        + "-"
+                        + Sha256.hex(name).substring(0, NAME_HASH_LENGTH);
+    }
+
+    private static Path pull(Charts charts, JsonNode source, JsonNode chart, boolean artifact)
+            throws IOException, InterruptedException {
+        if (source.isMissingNode()) {
+            throw new IllegalArgumentException("the source of its chart is not in the repository");
+        }
+        var url = Json.text(source, "spec", "url");
+        var options =
+                Json.at(source, "spec", "insecure").asBoolean(false)
+                        ? List.of("--plain-http")
+                        : List.<String>of();
+        if (!artifact) {
+            return charts.pull(
+                    url, Json.text(chart, "chart"), Json.text(chart, "version"), options);
+        }
+        var pin = chart.path("ref");
+        return pin.has("digest")
+                ? charts.pull(url + "@" + Json.text(pin, "digest"), "", "", options)
+                : charts.pull(
+                        url,
+                        "",
+                        Json.text(pin, pin.has("semver") ? "semver" : "tag")
+                                .replaceFirst("^latest$", ""),
+                        options);
+    }
+
+    /** Inline values override those of references, except the ones with a target path. */
+    private JsonNode values(List<String> assignments) {
+        JsonNode values = Json.object();
+        for (var reference : spec.path("valuesFrom")) {
+            var text =
+                    dataOf(reference, "The values of %s change nothing that matters.")
+                            .get(reference.path("valuesKey").asString("values.yaml"));
+            if (reference.has("targetPath")) {
+                assignments.add(
+                        "--set=%s=%s"
+                                .formatted(
+                                        Json.text(reference, "targetPath"),
+                                        text == null
+                                                ? "unknown"
+                                                : text.replaceAll("[\\\\,]", "\\\\$0")));
+            } else if (text != null) {
+                values = Charts.merge(values, Charts.parse(text.getBytes(UTF_8)));
+            }
+        }
+        return spec.path("values").isObject() ? Charts.merge(values, spec.path("values")) : values;
+    }
+
+    /** Leaves out the options that the user's Helm lacks. */
+    private Version.Chart withUpgradeSettings(Version.Chart chart, Tools tools)
+            throws IOException, InterruptedException {
+        var upgrade = spec.path("upgrade");
+        var help = tools.helmHelp();
+        boolean serverSide =
+                help.contains("--server-side")
+                        && !Json.text(upgrade, "serverSideApply").equals("disabled")
+                        && Json.at(spec, "install", "serverSideApply").asBoolean(true);
+        var options = new ArrayList<String>();
+        Map.of(
+                        "--take-ownership",
+                        !upgrade.path("disableTakeOwnership").asBoolean(false),
+                        "--force-conflicts",
+                        serverSide,
+                        "--server-side=false",
+                        !serverSide,
+                        help.contains("--force-replace") ? "--force-replace" : "--force",
+                        !serverSide && upgrade.path("force").asBoolean(false),
+                        "--no-hooks",
+                        upgrade.path("disableHooks").asBoolean(false),
+                        "--reuse-values",
+                        upgrade.path("preserveValues").asBoolean(false),
+                        "--disable-openapi-validation",
+                        upgrade.path("disableOpenAPIValidation").asBoolean(false),
+                        "--skip-schema-validation",
+                        upgrade.path("disableSchemaValidation").asBoolean(false))
+                .forEach((option, wanted) -> {
+                    if (wanted && help.contains(option.replaceFirst("=.*", ""))) {
+                        options.add(option);
+                    }
+                });
+        var crds =
+                switch (Json.text(upgrade, "crds")) {
+                    case "CreateReplace" -> Version.CrdPolicy.REPLACE;
+                    case "Skip" -> Version.CrdPolicy.SKIP;
+                    default -> Version.CrdPolicy.CREATE;
+                };
+        return new Version.Chart(
+                chart.label(), chart.path(), chart.values(), chart.crds(), options, crds);
+    }
+}
