@@ -46,16 +46,84 @@ public final class RehearsalBenchmark implements Benchmark {
                 spec: {containers: [{name: web, image: "example.org/web:{{ .Chart.Version }}"}]}
             """;
 
+    private static final String RELEASE =
+            """
+            apiVersion: helm.toolkit.fluxcd.io/v2
+            kind: HelmRelease
+            metadata: {name: web-%1$d}
+            spec:
+              chart: {spec: {chart: ./chart-%1$d, sourceRef: {kind: GitRepository, name: flux-system}}}
+            """;
+
     @Option(names = "--helm", paramLabel = "FILE")
     private String helm = "helm";
+
+    @Option(
+            names = "--releases",
+            paramLabel = "N",
+            description =
+                    "Instead, compare one run on a Flux repository with N changed releases with N"
+                            + " runs of --baseline")
+    private int releases;
 
     @Mixin private final ControlPlaneOptions options = new ControlPlaneOptions();
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
+        return releases > 0 ? repository() : oneChart();
+    }
+
+    private BenchmarkReport repository() throws IOException, InterruptedException {
         try (var planes = new ControlPlanes(options)) {
-            var charts =
-                    List.of(chart(planes.directory(), "1.0.0"), chart(planes.directory(), "1.1.0"));
+            var charts = charts(planes.directory());
+            var repository = planes.directory().resolve("repository");
+            writeReleases(repository, "1.0.0");
+            LocalCommandRunner.run(
+                    "sh",
+                    "-c",
+                    "cd \"$0\" && git init -q && git add . && git -c user.name=a -c"
+                            + " user.email=a@example.com commit -qm old",
+                    repository.toString());
+            writeReleases(repository, "1.1.0");
+            var sides = List.of(Side.JVM, Side.BASELINE);
+            var seconds =
+                    AlternatingRounds.of(
+                            "rehearse",
+                            1,
+                            options.rounds,
+                            (server, _) -> {
+                                if (sides.get(server) == Side.JVM) {
+                                    return rehearse(
+                                            Side.JVM,
+                                            List.of("--since=HEAD", repository.toString()));
+                                }
+                                double sum = 0;
+                                for (int i = 0; i < releases; i++) {
+                                    sum += rehearse(Side.BASELINE, charts);
+                                }
+                                return sum;
+                            });
+            var table = new TargetTable(sides);
+            table.add(
+                    releases + " changed releases, s",
+                    seconds,
+                    each -> each,
+                    2,
+                    Target.atMost(0.3));
+            return table.report();
+        }
+    }
+
+    private void writeReleases(Path repository, String version) throws IOException {
+        for (int i = 0; i < releases; i++) {
+            chart(repository.resolve("chart-" + i), version);
+            Files.writeString(repository.resolve("release-" + i + ".yaml"), RELEASE.formatted(i));
+        }
+    }
+
+    private BenchmarkReport oneChart() throws IOException, InterruptedException {
+        try (var planes = new ControlPlanes(options)) {
+            var charts = charts(planes.directory());
             planes.prepare(cluster -> cluster.client().getKubernetesVersion());
             var sides = planes.sides();
             var seconds =
@@ -80,8 +148,12 @@ public final class RehearsalBenchmark implements Benchmark {
         }
     }
 
-    private static String chart(Path directory, String version) throws IOException {
-        var chart = directory.resolve(version);
+    private static List<String> charts(Path directory) throws IOException {
+        return List.of(
+                chart(directory.resolve("old"), "1.0.0"), chart(directory.resolve("new"), "1.1.0"));
+    }
+
+    private static String chart(Path chart, String version) throws IOException {
         Files.writeString(
                 Files.createDirectories(chart.resolve("templates")).resolve("web.yaml"), TEMPLATE);
         Files.writeString(
@@ -90,15 +162,15 @@ public final class RehearsalBenchmark implements Benchmark {
         return chart.toString();
     }
 
-    private double rehearse(Side side, List<String> charts)
+    private double rehearse(Side side, List<String> versions)
             throws IOException, InterruptedException {
         long begin = System.nanoTime();
         LocalCommandRunner.run(
                 options.selection.command(side).toString(),
                 "rehearse",
                 "--helm=" + helm,
-                charts.getFirst(),
-                charts.getLast());
+                versions.getFirst(),
+                versions.getLast());
         return RunningCluster.secondsSince(begin);
     }
 
