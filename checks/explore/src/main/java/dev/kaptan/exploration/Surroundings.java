@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * The cluster and the samples of an exploration. A first run may show that they do not suit the
  * operator, and is then repeated in others (ADR 129).
  *
+ * @param given the objects of the set-up that the user has given
  * @param nodes the number of simulated nodes
  * @param requirements those that the nodes meet
  * @param assumptions a sentence for each thing that the user has not given
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  */
 record Surroundings(
         OperatorManifests manifests,
+        List<Manifest> given,
         int nodes,
         NodeRequirements requirements,
         List<String> assumptions,
@@ -55,7 +57,7 @@ record Surroundings(
                     """);
 
     Surroundings(OperatorManifests manifests, int nodes) {
-        this(manifests, nodes, NodeRequirements.NONE, List.of(), List.of());
+        this(manifests, manifests.setup(), nodes, NodeRequirements.NONE, List.of(), List.of());
     }
 
     /**
@@ -85,6 +87,7 @@ record Surroundings(
                 ? next
                 : new Surroundings(
                         manifests.without(first.unusableSamples().keySet()),
+                        given,
                         nodes,
                         requirements,
                         assumptions,
@@ -102,12 +105,11 @@ record Surroundings(
     /** Replaces an earlier assumption about the object, but nothing that the user has given. */
     private Surroundings withObject(ObjectNode object, String assumption) {
         var manifest = new Manifest("an assumed " + Json.text(object, "kind"), object);
-        var earlier = manifest.among(manifests.setup());
-        return manifest.among(manifests.crds()) != null
-                        || (earlier != null && !earlier.source().equals(manifest.source()))
+        return manifest.among(manifests.crds()) != null || manifest.among(given) != null
                 ? this
                 : new Surroundings(
                         manifests.adding(List.of(manifest)),
+                        given,
                         nodes,
                         requirements,
                         joined(assumptions, List.of(assumption)),
@@ -168,7 +170,8 @@ record Surroundings(
             sentences.remove(nodeCount(nodes));
             sentences.add(nodeCount(count));
         }
-        return new Surroundings(manifests, count, all, joined(sentences, all.describe()), leftOut);
+        return new Surroundings(
+                manifests, given, count, all, joined(sentences, all.describe()), leftOut);
     }
 
     private static String nodeCount(int count) {

@@ -101,9 +101,7 @@ record CloneSource(
                             .replace(saved, manifest, 1, "kaptan-" + UUID.randomUUID());
             new StoreTopology(held.path()).record(1);
             result.notes().forEach(System.out::println);
-            NewClusterIdentity.omittedOptions(manifest).stream()
-                    .filter(note ->
-                            flags.keySet().stream().noneMatch(flag -> note.contains(flag.flag())))
+            NewClusterIdentity.omittedOptions(manifest, flags.keySet())
                     .forEach(System.out::println);
         }
     }

@@ -179,7 +179,7 @@ public final class RestoreCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         var origin = new NewClusterIdentity(cluster.directory(), cluster.name()).adopt(saved);
         restoreServiceNetwork(cluster.directory(), saved.services());
-        NewClusterIdentity.omittedOptions(origin).forEach(System.out::println);
+        NewClusterIdentity.omittedOptions(origin, Set.of()).forEach(System.out::println);
         return origin;
     }
 

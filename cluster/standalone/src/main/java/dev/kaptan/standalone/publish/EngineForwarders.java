@@ -30,13 +30,14 @@ final class EngineForwarders implements PortForwarders {
     }
 
     @Override
-    public @Nullable String start(PortForward forward) throws IOException, InterruptedException {
+    public void start(PortForward forward)
+            throws PortRefusedException, IOException, InterruptedException {
         try {
             containers().start(forward);
-            return null;
         } catch (ContainerRuntimeException e) {
-            var reason = String.valueOf(e.getMessage());
-            return OuterEngine.isPortInUse(e) ? "another program or container uses it" : reason;
+            throw OuterEngine.isPortInUse(e)
+                    ? new PortRefusedException("another program or container uses it", e)
+                    : new PortRefusedException(e);
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.kaptan.standalone.publish;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.util.Map;
 
@@ -10,8 +8,10 @@ interface PortForwarders extends AutoCloseable {
     /** Returns the IDs of the open forwards by their {@link PortForward#key}. */
     Map<String, String> running() throws IOException, InterruptedException;
 
-    /** Opens a forward, and returns why that failed, or null. */
-    @Nullable String start(PortForward forward) throws IOException, InterruptedException;
+    /**
+     * @throws PortRefusedException if this port cannot be opened, while others may be
+     */
+    void start(PortForward forward) throws PortRefusedException, IOException, InterruptedException;
 
     void remove(String id) throws IOException;
 

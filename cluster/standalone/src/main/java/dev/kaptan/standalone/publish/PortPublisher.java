@@ -237,9 +237,13 @@ public final class PortPublisher implements AutoCloseable {
             }
         }
         for (var forward : fixed) {
-            var problem = running.containsKey(forward.key()) ? null : forwarders.start(forward);
-            if (problem != null) {
-                LOG.warn("Port {} of --publish is not open: {}", forward.listener(), problem);
+            try {
+                if (!running.containsKey(forward.key())) {
+                    forwarders.start(forward);
+                }
+            } catch (PortRefusedException e) {
+                LOG.warn(
+                        "Port {} of --publish is not open: {}", forward.listener(), e.getMessage());
             }
         }
         var problems = new LinkedHashMap<PortPlanner.Claim, String>();
@@ -252,7 +256,11 @@ public final class PortPublisher implements AutoCloseable {
                                 ? null
                                 : "--publish uses it";
             } else if (problem == null && !running.containsKey(claim.forward().key())) {
-                problem = start(claim);
+                try {
+                    start(claim);
+                } catch (PortRefusedException e) {
+                    problem = String.valueOf(e.getMessage());
+                }
             }
             if (problem == null) {
                 published.add(claim.forward());
@@ -280,13 +288,11 @@ public final class PortPublisher implements AutoCloseable {
                         () -> warn(claim.service(), claim.forward(), problem));
     }
 
-    /** Returns why the forwarder did not start, or null. */
-    private @Nullable String start(PortPlanner.Claim claim)
-            throws IOException, InterruptedException {
+    private void start(PortPlanner.Claim claim)
+            throws PortRefusedException, IOException, InterruptedException {
         var forward = claim.forward();
-        var problem = forwarders.start(forward);
-        if (problem == null
-                && forward.hostPort() != forward.servicePort()
+        forwarders.start(forward);
+        if (forward.hostPort() != forward.servicePort()
                 && planner.balancerPortsOf(claim.service()).contains(forward)) {
             events.normal(
                     claim.service(),
@@ -297,7 +303,6 @@ public final class PortPublisher implements AutoCloseable {
                                     forward.hostPort(),
                                     Rootless.lowestPort()));
         }
-        return problem;
     }
 
     private void warn(Service service, PortForward forward, @Nullable String problem) {

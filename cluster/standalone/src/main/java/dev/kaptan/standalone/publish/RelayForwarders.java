@@ -5,7 +5,6 @@ import dev.kaptan.service.http.ConnectionBudget;
 import dev.kaptan.standalone.relay.PortRelay;
 
 import org.apache.commons.io.IOUtils;
-import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,7 +28,7 @@ final class RelayForwarders implements PortForwarders {
     }
 
     @Override
-    public @Nullable String start(PortForward forward) {
+    public void start(PortForward forward) throws PortRefusedException {
         var port =
                 new InetSocketAddress(
                         InetAddress.ofLiteral(forward.hostAddress()), forward.hostPort());
@@ -38,9 +37,8 @@ final class RelayForwarders implements PortForwarders {
                         InetAddress.ofLiteral(forward.clusterIp()), forward.servicePort());
         try {
             open.put(forward.key(), relay.forward(forward.protocol(), port, target, null));
-            return null;
         } catch (IOException e) {
-            return String.valueOf(e.getMessage());
+            throw new PortRefusedException(e);
         }
     }
 

@@ -2,8 +2,6 @@ package dev.kaptan.standalone.publish;
 
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,7 +14,7 @@ record SupervisorForwarders(SupervisorClient supervisor) implements PortForwarde
     }
 
     @Override
-    public @Nullable String start(PortForward forward) throws IOException {
+    public void start(PortForward forward) throws PortRefusedException, IOException {
         try {
             supervisor.publish(
                     forward.key(),
@@ -25,9 +23,8 @@ record SupervisorForwarders(SupervisorClient supervisor) implements PortForwarde
                     forward.hostPort(),
                     forward.clusterIp(),
                     forward.servicePort());
-            return null;
         } catch (IllegalArgumentException refused) {
-            return refused.getMessage();
+            throw new PortRefusedException(refused);
         }
     }
 

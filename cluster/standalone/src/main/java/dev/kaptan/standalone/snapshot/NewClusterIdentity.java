@@ -104,9 +104,10 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
     }
 
     /** Returns a line for each option that the user has to give again. */
-    public static List<String> omittedOptions(SnapshotManifest saved) {
+    public static List<String> omittedOptions(SnapshotManifest saved, Set<ClusterSetting> given) {
         return LEFT_TO_USER.stream()
-                .filter(setting -> saved.options().containsKey(setting.key()))
+                .filter(setting ->
+                        saved.options().containsKey(setting.key()) && !given.contains(setting))
                 .map(setting ->
                         "The saved cluster had %s, which is not taken from a file."
                                 .formatted(setting.flag()))

@@ -89,14 +89,14 @@ record NftBaseChains(ProxySettings settings) {
      * route_localnet}. The kernel does not route loopback addresses to or from the Pod bridge, so
      * the chains substitute the bridge address while a packet is routed (ADR 40).
      *
-     * <p>Format arguments: the bridge address, the rule of {@link NftTableProbe}, and the loopback
-     * address and range.
+     * <p>Format arguments: the bridge address, the rule of {@link NftTableProbe}, the loopback
+     * address and range, and {@link #rewriting}.
      */
     private static final String LOCALHOST =
             """
             chain hide_localhost {
-              ct state new ip saddr set %1$s return
-              ct status dnat ip saddr set %1$s
+              %5$sct state new ip saddr set %1$s return
+              %5$sct status dnat ip saddr set %1$s
             }
             chain before_output {
               type filter hook output priority -101
@@ -105,7 +105,7 @@ record NftBaseChains(ProxySettings settings) {
             }
             chain after_output {
               type filter hook output priority -99
-              ip saddr %1$s ct direction original ct original ip saddr %3$s ip saddr set %3$s
+              %5$sip saddr %1$s ct direction original ct original ip saddr %3$s ip saddr set %3$s
               ct state new jump remember
             }
             chain strangers_of_loopback {
@@ -115,14 +115,14 @@ record NftBaseChains(ProxySettings settings) {
             }
             chain after_prerouting {
               type filter hook prerouting priority dstnat + 1
-              ip daddr %3$s ip saddr @bridged iifname != "lo" ct direction reply ip daddr set %1$s
+              %5$sip daddr %3$s ip saddr @bridged iifname != "lo" ct direction reply ip daddr set %1$s
               ct state established,related accept
               jump external
               jump remember
             }
             chain leftover_input {
               type filter hook input priority filter - 1
-              ip daddr %1$s ct direction reply ct original ip saddr %3$s ip daddr set %3$s
+              %5$sip daddr %1$s ct direction reply ct original ip saddr %3$s ip daddr set %3$s
               ct state established,related accept
               jump leftover
             }
@@ -149,11 +149,13 @@ record NftBaseChains(ProxySettings settings) {
      * rule restores the original destination of a packet that {@link ServiceChain#ALIASES} rewrote
      * but no DNAT followed. A Pod's TCP segments are limited to the MTU of the route out, such as a
      * VPN's.
+     *
+     * <p>Format argument: {@link #rewriting}.
      */
     private static final String FILTER =
             """
             chain remember {
-              ct status and dnat == 0 ip daddr @cluster_addresses ip daddr set ct original ip daddr
+              %sct status and dnat == 0 ip daddr @cluster_addresses ip daddr set ct original ip daddr
               meta l4proto udp ct state new ct status dnat ct mark set ip daddr map @flows
               udp dport 30000-32767 ct state new ct status and dnat == 0 ct mark 0 fib daddr type local ct mark set 0xffffffff
             }
@@ -262,6 +264,11 @@ record NftBaseChains(ProxySettings settings) {
                         .formatted(dns.address(), settings.bridgeAddress());
     }
 
+    /** Returns the start of a rule that sets an address without NAT: a comment, if none may. */
+    private String rewriting() {
+        return settings.rewritesPackets() ? "" : "# ";
+    }
+
     String text() {
         boolean open = settings.externalTraffic();
         var family = settings.family();
@@ -283,7 +290,7 @@ record NftBaseChains(ProxySettings settings) {
                                 bridge,
                                 networks)
                         + "chain external {\n%s}\n".formatted(external)
-                        + FILTER
+                        + FILTER.formatted(rewriting())
                         + FIREWALL.formatted(
                                 "meta mark set meta mark or " + HostFirewall.MARK,
                                 INTERNAL,
@@ -293,10 +300,8 @@ record NftBaseChains(ProxySettings settings) {
                                 bridge,
                                 NftTableProbe.rule(family, settings.table()),
                                 loopback,
-                                family.select("127.0.0.0/8", loopback));
-        return settings.rewritesPackets()
-                ? chains
-                : chains.replaceAll(".* ip [sd]addr set .*\\R", "")
-                        + UPLINK.formatted(Rootless.UPLINK);
+                                family.select("127.0.0.0/8", loopback),
+                                rewriting());
+        return settings.rewritesPackets() ? chains : chains + UPLINK.formatted(Rootless.UPLINK);
     }
 }
