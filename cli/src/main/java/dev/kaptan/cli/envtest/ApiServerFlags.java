@@ -10,6 +10,7 @@ import dev.kaptan.api.engine.server.authentication.ClientCertificateVerifier;
 import dev.kaptan.gateway.node.ExtensionServerClient;
 import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -189,7 +190,7 @@ final class ApiServerFlags {
                         .generatePublic(
                                 new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
             }
-            return Files.readString(file).contains("BEGIN CERTIFICATE")
+            return PemBlock.first(Files.readString(file), PemBlock.CERTIFICATE) != null
                     ? PemFiles.certificates(file).getFirst().getPublicKey()
                     : PemFiles.publicKey(file);
         } catch (IOException | GeneralSecurityException e) {

@@ -51,6 +51,14 @@ public record PemBlock(String type, String base64, boolean hasHeaders) {
         return blocks;
     }
 
+    /** Returns the first block of a type in a text, or null. */
+    public static @Nullable PemBlock first(String text, String type) {
+        return parseAll(text).stream()
+                .filter(each -> each.type.equals(type))
+                .findFirst()
+                .orElse(null);
+    }
+
     private static @Nullable PemBlock parse(String first, List<String> body, String last) {
         String type = first.substring(BEGIN.length(), first.length() - DASHES.length());
         if (!last.equals(END + type + DASHES)) {

@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.tls;
 
+import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
@@ -19,19 +20,14 @@ import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Reads keys, certificates and client contexts from PEM files. Every error names the file. */
 public final class PemFiles {
-
-    private static final Pattern PUBLIC_KEY =
-            Pattern.compile("-----BEGIN PUBLIC KEY-----([^-]+)-----END PUBLIC KEY-----");
 
     private PemFiles() {}
 
@@ -147,11 +143,11 @@ public final class PemFiles {
 
     /** Reads an EC or RSA key in {@code BEGIN PUBLIC KEY} format. */
     public static PublicKey publicKey(Path file) {
-        var matcher = PUBLIC_KEY.matcher(readFile(file));
-        if (!matcher.find()) {
+        var block = PemBlock.first(readFile(file), "PUBLIC KEY");
+        if (block == null) {
             throw new IllegalArgumentException("no public key in " + file);
         }
-        var spec = new X509EncodedKeySpec(Base64.getMimeDecoder().decode(matcher.group(1)));
+        var spec = new X509EncodedKeySpec(block.content());
         for (var algorithm : List.of("EC", "RSA")) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePublic(spec);

@@ -3,6 +3,7 @@ package dev.kaptan.rehearsal.judge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.PemBlock;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,8 +17,8 @@ import java.util.regex.Pattern;
 /** Reports the keys of Secrets whose values change. */
 final class SecretRule {
 
-    /** A certificate or its key (RFC 7468), or a password's hash with a new salt (bcrypt). */
-    private static final Pattern RENEWABLE = Pattern.compile("-----BEGIN |\\$2[aby]\\$\\d\\d\\$");
+    /** The hash of a password, which gets a new salt each time. */
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$\\d\\d\\$");
 
     private SecretRule() {}
 
@@ -87,8 +88,8 @@ final class SecretRule {
         if (upgrade.isOperated(ref)) {
             return true;
         }
-        if (RENEWABLE.matcher(value).find()) {
-            return false;
+        if (!PemBlock.parseAll(value).isEmpty() || BCRYPT.matcher(value).find()) {
+            return false; // certificates and keys can be issued again
         }
         if (upgrade.provenance().generated().getOrDefault(ref, Set.of()).contains(key)) {
             int stale = staleUsers(ref, upgrade).size();

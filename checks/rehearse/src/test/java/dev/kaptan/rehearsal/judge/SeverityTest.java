@@ -84,7 +84,7 @@ class SeverityTest extends WrittenHistory {
         "USER, true, new, changed-secret Secret/login",
         "USER, false, new, changed-secret Secret/login?",
         "CHART, false, new, changed-secret Secret/login",
-        "CHART, true, -----BEGIN CERTIFICATE, changed-secret Secret/login?"
+        "CHART, true, '-----BEGIN KEY-----\nbmV3\n-----END KEY-----', changed-secret Secret/login?"
     })
     void aPasswordThatNobodyChoseBreaksADatabase(
             Provenance.Author author, boolean generated, String value, String expected) {

@@ -4,6 +4,7 @@ import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.CertificateProfile.KeyType;
 import dev.kaptan.cluster.pki.Kubeconfig;
 import dev.kaptan.cluster.pki.PemEncoder;
+import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.service.DurableFiles;
 
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
@@ -123,7 +124,7 @@ public record NodeCredentials(Path directory, String node) {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());
             var der = builder.build(signer).getEncoded();
             return new PendingCertificate(
-                    certificateUsage, keys, PemEncoder.encode("CERTIFICATE REQUEST", der));
+                    certificateUsage, keys, PemBlock.of("CERTIFICATE REQUEST", der).text());
         } catch (IOException | OperatorCreationException e) {
             throw new IllegalStateException("cannot create a certificate request for " + node, e);
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.pki;
 
 import dev.kaptan.cluster.pki.X509Certificates;
+import dev.kaptan.helpers.PemBlock;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,9 +15,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 
-/** Reads and encodes PEM files (RFC 7468). */
+/** Reads the PEM files of a cluster (RFC 7468). */
 final class PemFiles {
 
     private PemFiles() {}
@@ -33,11 +33,11 @@ final class PemFiles {
     }
 
     static PrivateKey readKey(Path file) throws IOException {
-        var base64 = Files.readString(file).replaceAll("-----[A-Z ]+-----", "").strip();
+        var block = PemBlock.first(Files.readString(file), "PRIVATE KEY");
         try {
-            var der = Base64.getMimeDecoder().decode(base64);
+            var der = block == null ? new byte[0] : block.content();
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+        } catch (GeneralSecurityException e) {
             throw new IOException(file + " contains no EC private key in PKCS#8 PEM form", e);
         }
     }

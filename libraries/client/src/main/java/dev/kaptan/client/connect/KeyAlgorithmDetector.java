@@ -1,5 +1,7 @@
 package dev.kaptan.client.connect;
 
+import dev.kaptan.helpers.PemBlock;
+
 import io.fabric8.kubernetes.client.Config;
 
 import org.jspecify.annotations.Nullable;
@@ -36,18 +38,16 @@ final class KeyAlgorithmDetector {
     }
 
     static String of(String pem) {
-        if (pem.contains("BEGIN EC PRIVATE KEY")) {
-            return "EC";
-        }
-        return pem.contains("BEGIN PRIVATE KEY") && isEllipticCurve(pem) ? "EC" : "RSA";
+        var pkcs8 = PemBlock.first(pem, "PRIVATE KEY");
+        return PemBlock.first(pem, "EC PRIVATE KEY") != null
+                        || (pkcs8 != null && isEllipticCurve(pkcs8))
+                ? "EC"
+                : "RSA";
     }
 
-    private static boolean isEllipticCurve(String pem) {
-        var base64 = pem.replaceAll("-----[A-Z ]+-----", "");
+    private static boolean isEllipticCurve(PemBlock key) {
         try {
-            KeyFactory.getInstance("EC")
-                    .generatePrivate(
-                            new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64)));
+            KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key.content()));
             return true;
         } catch (GeneralSecurityException other) {
             return false;

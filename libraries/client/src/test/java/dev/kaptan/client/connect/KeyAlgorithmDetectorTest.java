@@ -2,6 +2,8 @@ package dev.kaptan.client.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.PemBlock;
+
 import org.junit.jupiter.api.Test;
 
 import java.security.KeyPairGenerator;
@@ -25,7 +27,9 @@ class KeyAlgorithmDetectorTest {
 
     @Test
     void trustsLegacyPemHeaders() {
-        assertThat(KeyAlgorithmDetector.of("-----BEGIN EC PRIVATE KEY-----")).isEqualTo("EC");
-        assertThat(KeyAlgorithmDetector.of("-----BEGIN RSA PRIVATE KEY-----")).isEqualTo("RSA");
+        assertThat(KeyAlgorithmDetector.of(PemBlock.of("EC PRIVATE KEY", new byte[1]).text()))
+                .isEqualTo("EC");
+        assertThat(KeyAlgorithmDetector.of(PemBlock.of("RSA PRIVATE KEY", new byte[1]).text()))
+                .isEqualTo("RSA");
     }
 }

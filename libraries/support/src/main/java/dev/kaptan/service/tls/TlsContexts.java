@@ -35,6 +35,11 @@ public final class TlsContexts {
                 new AcceptAnyClientTrustManager(clientAuthorities));
     }
 
+    /** Creates a context for a server that asks for no client certificate. */
+    public static SSLContext server(KeyManager identity) {
+        return context(identity, new AcceptAnyClientTrustManager(List::of));
+    }
+
     /** Creates a server context that fails the handshake for a certificate of any other CA. */
     public static SSLContext verifyingServer(
             SingleCertificateKeyManager identity, List<X509Certificate> clientAuthorities) {

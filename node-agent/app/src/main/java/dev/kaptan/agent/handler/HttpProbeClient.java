@@ -1,6 +1,7 @@
 package dev.kaptan.agent.handler;
 
 import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,19 +13,13 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * Sends one GET request over a dedicated connection. The JDK's clients are unsuitable: they pool
@@ -153,13 +148,9 @@ final class HttpProbeClient {
 
     /** Starts TLS without verifying the certificate, as upstream's probes do. */
     private static Socket startTls(Socket plain, HttpUrl url) throws IOException {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new TrustAll()}, new SecureRandom());
-            return context.getSocketFactory().createSocket(plain, url.host(), url.port(), true);
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
+        return TlsContexts.insecure()
+                .getSocketFactory()
+                .createSocket(plain, url.host(), url.port(), true);
     }
 
     /** Keeps the first bytes that it receives, to recognize a server that responds without TLS. */
@@ -182,19 +173,6 @@ final class HttpProbeClient {
 
         boolean receivedHttp() {
             return Arrays.equals(first.array(), HTTP);
-        }
-    }
-
-    private static final class TrustAll implements X509TrustManager {
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.network.http;
 import static java.util.Objects.requireNonNull;
 
 import dev.kaptan.service.RetryingSocketBinder;
+import dev.kaptan.service.tls.TlsContexts;
 
 import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -19,13 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
@@ -110,7 +109,7 @@ final class ProxyListener {
 
     /** Returns the set-up for HTTPS, or for plain HTTP if there are no certificates. */
     static BiConsumer<Channel, ProxyContext> http(@Nullable SniKeyManager certificates) {
-        var tls = certificates == null ? null : tls(certificates);
+        var tls = certificates == null ? null : TlsContexts.server(certificates);
         return (channel, context) -> {
             if (tls != null) {
                 channel.pipeline().addLast(new SslHandler(engine(tls)));
@@ -125,16 +124,6 @@ final class ProxyListener {
         engine.setHandshakeApplicationProtocolSelector((_, offered) ->
                 PROTOCOLS.stream().filter(offered::contains).findFirst().orElse(""));
         return engine;
-    }
-
-    private static SSLContext tls(SniKeyManager certificates) {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {certificates}, null, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is unavailable in this JDK", e);
-        }
     }
 
     void close() {

@@ -76,7 +76,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     /** Creates a strategy that checks only the type of the PEM block. */
     public CertificateSigningRequestStrategy() {
         this(pem ->
-                new String(pem, US_ASCII).contains("-----BEGIN CERTIFICATE REQUEST-----")
+                PemBlock.first(new String(pem, US_ASCII), "CERTIFICATE REQUEST") != null
                         ? ""
                         : "PEM block type must be CERTIFICATE REQUEST");
     }

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.PemBlock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -96,11 +97,12 @@ public final class SecretStrategy implements KindStrategy {
         }
         return Stream.of("tls.crt", "tls.key")
                 .filter(key ->
-                        !new String(
-                                        Base64.getMimeDecoder()
-                                                .decode(Json.text(secret, "data", key)),
-                                        StandardCharsets.US_ASCII)
-                                .contains("-----BEGIN "))
+                        PemBlock.parseAll(
+                                        new String(
+                                                Base64.getMimeDecoder()
+                                                        .decode(Json.text(secret, "data", key)),
+                                                StandardCharsets.US_ASCII))
+                                .isEmpty())
                 .limit(1)
                 .map(key ->
                         "tls: failed to find any PEM data in "

@@ -1,0 +1,38 @@
+package dev.kaptan.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.build.SourceTree;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.regex.Pattern;
+
+/** Keeps each basic thing in one class of the code that ships. */
+class OneMechanismTest {
+
+    @ParameterizedTest(name = "only {1} {0}")
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    knows the syntax of PEM; PemBlock;    -----BEGIN|"BEGIN [A-Z ]*(KEY|CERT)
+                    creates TLS contexts;    TlsContexts; SSLContext\\.getInstance
+                    """)
+    void oneClassDoesIt(String task, String owner, String sign) throws IOException {
+        var pattern = Pattern.compile(sign);
+        var found = new ArrayList<String>();
+        for (var file : SourceTree.mainFiles()) {
+            if (!SourceTree.ROOT.relativize(file).startsWith("testing")
+                    && pattern.matcher(Files.readString(file)).find()) {
+                found.add(file.getFileName().toString().replace(".java", ""));
+            }
+        }
+
+        assertThat(found).as("use %s, which %s", owner, task).containsExactly(owner);
+    }
+}
