@@ -4,6 +4,7 @@ import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.manifest.OperatorRelease;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import org.jspecify.annotations.Nullable;
@@ -173,13 +174,13 @@ final class ExploreManifestOptions {
         var file = Files.createTempFile("kaptan-install-", ".yaml");
         try {
             var result =
-                    ExternalPrograms.run(
-                            List.of(
+                    Program.of(
                                     "kubectl",
                                     "kustomize",
                                     "--output=" + file,
                                     "--",
-                                    kustomization.toString()));
+                                    kustomization.toString())
+                            .await();
             if (!result.succeeded()) {
                 throw new IllegalArgumentException(
                         kustomization + " does not render: " + result.output().strip());

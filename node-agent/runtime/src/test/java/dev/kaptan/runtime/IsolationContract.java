@@ -8,9 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.runtime.ContainerState.Exited;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.tar.TarReader;
+import dev.kaptan.service.Program;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
@@ -132,7 +132,7 @@ public abstract class IsolationContract extends EnvironmentContract {
 
     @Test
     void setsANegativeOomScoreUnlessTheHostForbidsIt() {
-        var trial = ProcessResult.of("sh", "-c", "echo -997 >/proc/self/oom_score_adj");
+        var trial = Program.of("sh", "-c", "echo -997 >/proc/self/oom_score_adj").run();
         String id = running(TestSpecs.with(forever(), new ContainerResources(100, 0, 0, 0, -997)));
         assertThat(sh(id, "cat /proc/1/oom_score_adj").strip())
                 .isIn(trial.exitCode() == 0 ? List.of("-997") : List.of("-997", "0"));
@@ -337,7 +337,7 @@ public abstract class IsolationContract extends EnvironmentContract {
     @Test
     void rejectsADirectoryAsADevice(@TempDir Path directory) {
         var created =
-                ProcessResult.of("mknod", directory.resolve("disk").toString(), "b", "7", "0");
+                Program.of("mknod", directory.resolve("disk").toString(), "b", "7", "0").run();
         assertThat(created.succeeded()).as(created.lines().toString()).isTrue();
         var devices =
                 List.<Device>of(new Device.DeviceNode(directory.toString(), "/dev/data", "rwm"));

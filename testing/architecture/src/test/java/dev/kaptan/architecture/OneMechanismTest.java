@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.build.SourceTree;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Keeps each basic thing in one class of the code that ships. */
@@ -24,6 +26,38 @@ class OneMechanismTest {
                     creates TLS contexts;    TlsContexts; SSLContext\\.getInstance
                     """)
     void oneClassDoesIt(String task, String owner, String sign) throws IOException {
+        assertThat(classesWith(sign)).as("use %s, which %s", owner, task).containsExactly(owner);
+    }
+
+    @Test
+    void onlyStreamsAndLastingProcessesAreStartedWithoutProgram() throws IOException {
+        assertThat(classesWith("new ProcessBuilder"))
+                .as("use Program, which has a timeout")
+                .containsExactlyInAnyOrder(
+                        "Program",
+                        // on the user's terminal
+                        "BrowserFlow",
+                        "KubectlCommand",
+                        "SystemdService",
+                        // through a pipe, with data of any size
+                        "BackupArchive",
+                        "ImageArchiveImporter",
+                        // in a sandbox, with all its descendants
+                        "Namespaces",
+                        "Sandbox",
+                        // beside this process
+                        "CacheTrainer",
+                        "ClusterLauncher",
+                        "ClusterNamespaces",
+                        "ContainerdProcess",
+                        "EmbeddedNode",
+                        "GuardedProcess",
+                        "NodeAgentProcess",
+                        "ServiceTraining",
+                        "SupervisorMain");
+    }
+
+    private static List<String> classesWith(String sign) throws IOException {
         var pattern = Pattern.compile(sign);
         var found = new ArrayList<String>();
         for (var file : SourceTree.mainFiles()) {
@@ -32,7 +66,6 @@ class OneMechanismTest {
                 found.add(file.getFileName().toString().replace(".java", ""));
             }
         }
-
-        assertThat(found).as("use %s, which %s", owner, task).containsExactly(owner);
+        return found;
     }
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.standalone.install;
 
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Program;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,14 +129,14 @@ public record AotCache(Installation installation) {
         command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
         command.removeLast();
         command.addAll(List.of("-XX:AOTMode=on", "-Xlog:aot=warning::none", "-version"));
-        var jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (jvm.waitFor() == 0) {
+        var jvm = Program.of(command).await();
+        if (jvm.succeeded()) {
             diagnosis.ok("clusters start with the AOT cache " + file());
         } else {
             diagnosis.note(
                     "the JVM refuses the AOT cache (%s): delete %s, and a start creates a new one"
-                            .formatted(output.lines().findFirst().orElse("").strip(), file()));
+                            .formatted(
+                                    jvm.lines().stream().findFirst().orElse("").strip(), file()));
         }
     }
 

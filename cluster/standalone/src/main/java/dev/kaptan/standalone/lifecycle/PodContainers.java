@@ -1,10 +1,11 @@
 package dev.kaptan.standalone.lifecycle;
 
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import org.jspecify.annotations.Nullable;
 
@@ -124,9 +125,9 @@ public record PodContainers(DataDirectoryLayout layout) {
                 .toList();
     }
 
-    private static ExternalPrograms.Result run(List<String> command) throws IOException {
+    private static ProcessResult run(List<String> command) throws IOException {
         try {
-            return ExternalPrograms.run(command);
+            return Program.of(command).await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + command.getFirst());

@@ -4,21 +4,12 @@ import dev.kaptan.service.GuardedProcess;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 
-/** Finds and runs external programs. */
+/** Finds external programs, and runs them on the terminal. */
 public final class ExternalPrograms {
 
     private ExternalPrograms() {}
-
-    /**
-     * The result of a program.
-     *
-     * @param output standard output and standard error
-     */
-    public record Result(boolean succeeded, String output) {}
 
     /** Whether the program is on the {@code PATH}. */
     public static boolean isInstalled(String program) {
@@ -30,19 +21,6 @@ public final class ExternalPrograms {
             }
         }
         return false;
-    }
-
-    /** Runs a short command. A program that cannot be started counts as failed. */
-    public static Result run(List<String> command) throws InterruptedException {
-        try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            var output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Result(process.waitFor() == 0, output);
-        } catch (IOException e) {
-            return new Result(false, String.valueOf(e.getMessage()));
-        }
     }
 
     /**

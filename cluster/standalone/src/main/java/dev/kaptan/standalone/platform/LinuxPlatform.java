@@ -2,6 +2,7 @@ package dev.kaptan.standalone.platform;
 
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.linux.Rootless;
+import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,8 @@ final class LinuxPlatform extends PosixPlatform {
     @Override
     public List<String> networkIsolation() throws InterruptedException {
         for (var prefix : NETWORK_ISOLATIONS) {
-            if (ExternalPrograms.run(Stream.concat(prefix.stream(), Stream.of("true")).toList())
+            if (Program.of(Stream.concat(prefix.stream(), Stream.of("true")).toList())
+                    .await()
                     .succeeded()) {
                 return prefix;
             }

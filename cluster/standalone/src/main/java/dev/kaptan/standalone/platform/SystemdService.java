@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.platform;
 
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ record SystemdService(
             throw new IOException("systemd rejected " + unit);
         }
         // Enable lingering; otherwise a user's services run only while the user is logged in.
-        return system || ExternalPrograms.run(List.of("loginctl", "enable-linger")).succeeded()
+        return system || Program.of("loginctl", "enable-linger").await().succeeded()
                 ? List.of()
                 : List.of(
                         "It starts only when you log in, until you run: sudo loginctl enable-linger"
@@ -188,8 +189,9 @@ record SystemdService(
     }
 
     private boolean run(String... arguments) throws InterruptedException {
-        return ExternalPrograms.run(
-                        Stream.concat(systemctl.stream(), Stream.of(arguments)).toList())
+        return Program.of(Stream.concat(systemctl.stream(), Stream.of(arguments)).toList())
+                .timeout(Program.LONG_TIMEOUT)
+                .await()
                 .succeeded();
     }
 }

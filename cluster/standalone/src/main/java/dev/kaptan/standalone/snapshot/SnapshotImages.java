@@ -6,10 +6,10 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.ImageArchiveImporter;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Program;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -122,7 +122,7 @@ public record SnapshotImages(Path dataDirectory) {
     }
 
     private static void run(List<String> command) throws IOException, InterruptedException {
-        var result = ExternalPrograms.run(command);
+        var result = Program.of(command).timeout(Program.LONG_TIMEOUT).await();
         if (!result.succeeded()) {
             throw new IOException(
                     "the engine failed to copy the images: "

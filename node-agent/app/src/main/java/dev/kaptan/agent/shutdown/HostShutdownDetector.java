@@ -1,8 +1,8 @@
 package dev.kaptan.agent.shutdown;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import dev.kaptan.service.Program;
+
+import java.time.Duration;
 
 /** Detects whether the whole host is shutting down, rather than only this process. */
 @FunctionalInterface
@@ -26,25 +26,10 @@ public interface HostShutdownDetector {
 
     /** Returns whether systemd reports that the host is stopping. Always false without systemd. */
     static boolean bySystemd() {
-        try {
-            var process =
-                    new ProcessBuilder("systemctl", "is-system-running")
-                            .redirectErrorStream(true)
-                            .start();
-            try {
-                if (!process.waitFor(2, TimeUnit.SECONDS)) {
-                    return false;
-                }
-                var output = process.getInputStream().readAllBytes();
-                return new String(output, StandardCharsets.UTF_8).strip().equals("stopping");
-            } finally {
-                process.destroyForcibly();
-            }
-        } catch (IOException noSystemd) {
-            return false;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Program.of("systemctl", "is-system-running")
+                .timeout(Duration.ofSeconds(2))
+                .run()
+                .lines()
+                .contains("stopping");
     }
 }

@@ -1,15 +1,15 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.service.Program;
+
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Measures the disk usage of a directory, treating holes and hard links as {@code du} does. */
 final class DirectoryUsage {
-    private static final int TIMEOUT_SECONDS = 60;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private DirectoryUsage() {}
 
@@ -24,25 +24,15 @@ final class DirectoryUsage {
         return run("du", "--inodes", "-sx", directory.toString());
     }
 
+    /** The count is valid even if a file has vanished meanwhile, for which du fails. */
     private static @Nullable Long run(String... command) {
-        try {
-            var process =
-                    new ProcessBuilder(command)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return null;
-            }
-            var output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            var number = output.split("\\s", 2)[0];
-            return number.isEmpty() ? null : Long.valueOf(number);
-        } catch (IOException noSuchCommand) {
-            return null;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        }
+        var number =
+                Program.of(command)
+                        .discardErrors()
+                        .timeout(TIMEOUT)
+                        .run()
+                        .output()
+                        .split("\\s", 2)[0];
+        return number.matches("\\d+") ? Long.valueOf(number) : null;
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.service.Program;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -7,13 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs operations directly on this host, in the calling thread's network namespace. */
 public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
-
-    private static final long TIMEOUT_SECONDS = 60;
 
     private final List<Path> directories;
 
@@ -32,7 +31,7 @@ public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
         this.directories = Stream.concat(first.stream(), others).toList();
     }
 
-    private ProcessBuilder process(List<String> command) throws IOException {
+    private Program program(List<String> command) throws IOException {
         var name = command.getFirst();
         var program =
                 directories.stream()
@@ -41,29 +40,20 @@ public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
                         .findFirst()
                         .orElseThrow(
                                 () -> new IOException("the program " + name + " is not installed"));
-        return new ProcessBuilder(
+        return Program.of(
                 Stream.concat(Stream.of(program.toString()), command.stream().skip(1)).toList());
     }
 
     @Override
     public String runNft(String script) throws IOException, InterruptedException {
-        var process = process(List.of("nft", "-f", "-")).redirectErrorStream(true).start();
-        try {
-            try (var input = process.getOutputStream()) {
-                input.write(script.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                // nft exited before reading the whole script. Its output, read below, has the
-                // reason.
-            }
-            var output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException(firstLine(output));
-            }
-            return output;
-        } finally {
-            process.destroyForcibly();
+        var result =
+                program(List.of("nft", "-f", "-"))
+                        .input(script.getBytes(StandardCharsets.UTF_8))
+                        .await();
+        if (!result.succeeded()) {
+            throw new IOException(firstLine(result.output()));
         }
+        return result.output();
     }
 
     private static String firstLine(String output) {
@@ -73,10 +63,8 @@ public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
     @Override
     public @Nullable String output(List<String> command) throws InterruptedException {
         try {
-            var process = process(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            var output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? output : null;
+            var result = program(command).discardErrors().await();
+            return result.succeeded() ? result.output() : null;
         } catch (IOException e) {
             return null; // the program is not installed
         }

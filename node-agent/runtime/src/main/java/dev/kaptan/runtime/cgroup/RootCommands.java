@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.cgroup;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ public interface RootCommands {
     /** For a process that is root itself. */
     RootCommands DIRECT =
             command -> {
-                var result = ProcessResult.of(command.toArray(String[]::new));
+                var result = Program.of(command).run();
                 if (!result.succeeded()) {
                     throw new IOException(result.reason());
                 }

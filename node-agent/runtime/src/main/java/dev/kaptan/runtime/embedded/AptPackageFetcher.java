@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +61,8 @@ final class AptPackageFetcher {
     }
 
     static boolean available() {
-        return ProcessResult.of("apt-get", "--version").succeeded()
-                && ProcessResult.of("dpkg-deb", "--version").succeeded();
+        return Program.of("apt-get", "--version").run().succeeded()
+                && Program.of("dpkg-deb", "--version").run().succeeded();
     }
 
     /**
@@ -88,7 +89,7 @@ final class AptPackageFetcher {
         for (var archive : archives) {
             var file = work.resolve("archives").resolve(archive).toString();
             EngineSetupErrors.requireUnpacked(
-                    ProcessResult.of("dpkg-deb", "-x", file, target.toString()), home);
+                    Program.of("dpkg-deb", "-x", file, target.toString()).run(), home);
         }
         new PackageDirectory(target).record(archives);
     }
@@ -172,7 +173,7 @@ final class AptPackageFetcher {
 
     static boolean isOlder(String version, String other) {
         return !version.equals(other)
-                && ProcessResult.of("dpkg", "--compare-versions", version, "lt", other).succeeded();
+                && Program.of("dpkg", "--compare-versions", version, "lt", other).run().succeeded();
     }
 
     /**
@@ -246,7 +247,11 @@ final class AptPackageFetcher {
         settings.forEach(setting -> command.addAll(List.of("-o", setting)));
         command.addAll(options);
         command.addAll(arguments);
-        return ProcessResult.of(Map.of("DEBIAN_FRONTEND", "noninteractive"), onLine, command);
+        return Program.of(command)
+                .environment(Map.of("DEBIAN_FRONTEND", "noninteractive"))
+                .onLine(onLine)
+                .timeout(Program.LONG_TIMEOUT)
+                .run();
     }
 
     /** Reports download progress in steps. */

@@ -1,7 +1,8 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 
 /** Imports Kaptan's built-in images into the engine, without using a registry. */
 record BuiltInImageImporter(EngineDirectoryLayout files) {
@@ -29,11 +30,10 @@ record BuiltInImageImporter(EngineDirectoryLayout files) {
     }
 
     private ProcessResult ctr(byte[] input, String... arguments) {
-        return ProcessResult.of(
-                EngineDirectoryLayout.CTR_VARIABLES,
-                input,
-                line -> {},
-                files.ctrCommand(arguments));
+        return Program.of(files.ctrCommand(arguments))
+                .environment(EngineDirectoryLayout.CTR_VARIABLES)
+                .input(input)
+                .run();
     }
 
     /** Returns the Go name of the host's architecture. */

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ record ContainerProbe(EngineDirectoryLayout files) {
         var bundle = files.directory().resolve("probe");
         Files.createDirectories(bundle.resolve("rootfs"));
         DurableFiles.write(bundle.resolve("config.json"), CONFIG.formatted(files.cgroup()));
-        var result = ProcessResult.of("sh", "-c", SCRIPT, runc.toString(), bundle.toString());
+        var result = Program.of("sh", "-c", SCRIPT, runc.toString(), bundle.toString()).run();
         FileTrees.delete(bundle);
         if (!result.succeeded()) {
             throw EngineSetupErrors.unavailable(

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.cgroup.CgroupTree;
 import dev.kaptan.runtime.cgroup.HostCapabilities;
@@ -17,6 +16,7 @@ import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.runtime.host.PrivateDirectories;
 import dev.kaptan.runtime.kernel.OomScores;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -239,7 +239,7 @@ public final class EmbeddedEngine {
 
     /** Tries it, because CAP_SYS_RESOURCE does not suffice in a user namespace. */
     private static boolean allowsNegativeOomScores() {
-        return ProcessResult.of("sh", "-c", "echo -998 >/proc/self/oom_score_adj").exitCode() == 0;
+        return Program.of("sh", "-c", "echo -998 >/proc/self/oom_score_adj").run().exitCode() == 0;
     }
 
     private void prepare(EngineBinaries engineBinaries) throws IOException {

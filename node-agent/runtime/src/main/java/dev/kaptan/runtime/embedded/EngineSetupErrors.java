@@ -2,7 +2,7 @@ package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.ProcessResult;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -193,7 +193,7 @@ public final class EngineUpdater {
 
     private static void requireRunnable(EngineBinaries engineBinaries) {
         Stream.of(engineBinaries.containerd(), engineBinaries.runc())
-                .map(program -> ProcessResult.of(program.toString(), "--version"))
+                .map(program -> Program.of(program.toString(), "--version").run())
                 .filter(run -> !run.succeeded())
                 .findFirst()
                 .ifPresent(run -> {

@@ -2,8 +2,9 @@ package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.runtime.adapter.ImageReference;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.tar.CompressedStreams;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 
 import org.apache.commons.io.input.TeeInputStream;
 
@@ -114,10 +115,9 @@ public final class ImageArchiveImporter {
 
     private List<String> ctr(String... arguments) throws IOException {
         var result =
-                ProcessResult.of(
-                        EngineDirectoryLayout.CTR_VARIABLES,
-                        line -> {},
-                        files.ctrCommand(arguments));
+                Program.of(files.ctrCommand(arguments))
+                        .environment(EngineDirectoryLayout.CTR_VARIABLES)
+                        .run();
         if (!result.succeeded()) {
             throw new IOException(result.reason());
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,6 +76,6 @@ record IptablesCleaner(Path iptables) {
     private ProcessResult run(String table, String verb, List<String> rule) {
         var command = new ArrayList<>(List.of(iptables.toString(), "-w", "10", "-t", table, verb));
         command.addAll(rule);
-        return ProcessResult.of(command.toArray(String[]::new));
+        return Program.of(command).run();
     }
 }

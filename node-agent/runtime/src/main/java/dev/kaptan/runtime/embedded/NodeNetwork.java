@@ -6,11 +6,11 @@ import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.linux.Rootless;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.HostIpv6;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -164,9 +163,7 @@ public final class NodeNetwork {
     }
 
     private static void require(List<String> command, String input) throws IOException {
-        var result =
-                ProcessResult.of(
-                        Map.of(), input.getBytes(StandardCharsets.UTF_8), line -> {}, command);
+        var result = Program.of(command).input(input.getBytes(StandardCharsets.UTF_8)).run();
         if (!result.succeeded()) {
             throw new IOException(
                     "cannot give the nodes their own networks, which needs root, iproute2 and"
@@ -179,8 +176,8 @@ public final class NodeNetwork {
         for (var node :
                 Objects.requireNonNullElse(files.namespaces().toFile().list(), new String[0])) {
             if (!kept.contains(node)) {
-                ProcessResult.of(
-                        ip(), "link", "delete", veth(node)); // the kernel would take its time
+                Program.of(ip(), "link", "delete", veth(node))
+                        .run(); // the kernel would take its time
                 HostMounts.detachBelow(files.namespaces().resolve(node));
                 Files.deleteIfExists(sysfs(node));
                 Files.deleteIfExists(files.namespace(node));
@@ -199,15 +196,16 @@ public final class NodeNetwork {
         var range = range();
         if (range != null) { // the service proxy adds these rules beside a VPN
             for (var each : IpPrefix.parseOnePerFamily(ClusterIpFamily.DUAL.podRanges(range))) {
-                ProcessResult.of(
-                        ip(),
-                        each.family().select("-4", "-6"),
-                        "rule",
-                        "delete",
-                        "to",
-                        each.toString(),
-                        "lookup",
-                        "main");
+                Program.of(
+                                ip(),
+                                each.family().select("-4", "-6"),
+                                "rule",
+                                "delete",
+                                "to",
+                                each.toString(),
+                                "lookup",
+                                "main")
+                        .run();
             }
         }
     }

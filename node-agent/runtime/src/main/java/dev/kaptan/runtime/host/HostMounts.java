@@ -1,15 +1,16 @@
 package dev.kaptan.runtime.host;
 
+import dev.kaptan.service.Program;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -20,7 +21,7 @@ public final class HostMounts {
     static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
-    private static final int TIMEOUT_SECONDS = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private HostMounts() {}
 
@@ -134,18 +135,8 @@ public final class HostMounts {
                 });
     }
 
-    private static @Nullable String run(String... command) throws IOException {
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return command[0] + " timed out";
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "interrupted";
-        }
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.exitValue() == 0 ? null : output.strip();
+    private static @Nullable String run(String... command) {
+        var result = Program.of(command).timeout(TIMEOUT).run();
+        return result.succeeded() ? null : result.output().strip();
     }
 }

@@ -8,10 +8,10 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.NewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
 import dev.kaptan.runtime.TestSpecs;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.TestEngine;
+import dev.kaptan.service.Program;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -54,7 +54,7 @@ final class TestContainerd implements AutoCloseable {
 
     static boolean canRun() {
         return TestEngine.canRun()
-                && ProcessResult.of("docker", "image", "inspect", TestSpecs.BUSYBOX).succeeded();
+                && Program.of("docker", "image", "inspect", TestSpecs.BUSYBOX).run().succeeded();
     }
 
     /** Returns the engine that all test classes of a run share. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.runtime.NewestEngines;
 import dev.kaptan.runtime.TestSpecs;
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.service.Program;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -108,16 +108,18 @@ final class TestDockerEngine implements AutoCloseable {
         Polling.await("the engine", Duration.ofMinutes(1))
                 .until(() ->
                         !process.isAlive()
-                                || ProcessResult.of("docker", "-H", address, "version")
+                                || Program.of("docker", "-H", address, "version")
+                                        .run()
                                         .succeeded());
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
         var loaded =
-                ProcessResult.of(
-                        "sh",
-                        "-c",
-                        "docker save $0 | docker -H $1 load && docker -H $1 tag $0 $0",
-                        TestSpecs.BUSYBOX,
-                        address);
+                Program.of(
+                                "sh",
+                                "-c",
+                                "docker save $0 | docker -H $1 load && docker -H $1 tag $0 $0",
+                                TestSpecs.BUSYBOX,
+                                address)
+                        .run();
         assertThat(loaded.succeeded()).as(loaded.reason()).isTrue();
     }
 

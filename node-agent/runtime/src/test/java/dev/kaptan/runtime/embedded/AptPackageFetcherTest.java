@@ -3,7 +3,7 @@ package dev.kaptan.runtime.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.Program;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ class AptPackageFetcherTest {
                 """);
         var programs = Files.createDirectories(tree.resolve("usr/bin"));
         Files.writeString(programs.resolve("of-an-old-release"), "");
-        var packed = ProcessResult.of("dpkg-deb", "--build", tree.toString(), archive.toString());
+        var packed = Program.of("dpkg-deb", "--build", tree.toString(), archive.toString()).run();
         assertThat(packed.succeeded()).as(packed.reason()).isTrue();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -104,8 +104,8 @@ final class FakeAptRepository implements AutoCloseable {
         }
         var archive = files.resolve(name + "_1_all.deb");
         var packed =
-                ProcessResult.of(
-                        "dpkg-deb", "-Znone", "--build", tree.toString(), archive.toString());
+                Program.of("dpkg-deb", "-Znone", "--build", tree.toString(), archive.toString())
+                        .run();
         assertThat(packed.succeeded()).as(packed.reason()).isTrue();
         var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
         return control

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.Program;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,7 +67,7 @@ class FetchedPackagesTest {
     }
 
     private static String output(Path program) {
-        return ProcessResult.of(program.toString()).reason();
+        return Program.of(program.toString()).run().reason();
     }
 
     @Test

@@ -2,13 +2,12 @@ package dev.kaptan.runtime.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Embedded engines for tests; their programs are fetched once per host. */
@@ -37,7 +36,7 @@ public final class TestEngine {
                         "images",
                         "import",
                         "-");
-        var loaded = ProcessResult.of(Map.of(), archive, line -> {}, command);
+        var loaded = Program.of(command).input(archive).run();
         assertThat(loaded.succeeded()).as(loaded.reason()).isTrue();
     }
 

@@ -9,7 +9,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.github.dockerjava.transport.DockerHttpClient;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,8 +50,8 @@ final class UnprivilegedClient {
                         Logger.class)) {
             var source = Path.of(URI.create(codeLocation(type)));
             var copy = directory.resolve("classes-" + classes.size());
-            ProcessResult.of("cp", "-r", source.toString(), copy.toString());
-            ProcessResult.of("chmod", "-R", "a+rX", copy.toString());
+            Program.of("cp", "-r", source.toString(), copy.toString()).run();
+            Program.of("chmod", "-R", "a+rX", copy.toString()).run();
             classes.add(copy.toString());
         }
         var version = java("-version");
@@ -71,7 +72,7 @@ final class UnprivilegedClient {
                                 "--clear-groups",
                                 Path.of(System.getProperty("java.home"), "bin/java").toString()));
         command.addAll(List.of(arguments));
-        return ProcessResult.of(command.toArray(String[]::new));
+        return Program.of(command).run();
     }
 
     private static String codeLocation(Class<?> type) {

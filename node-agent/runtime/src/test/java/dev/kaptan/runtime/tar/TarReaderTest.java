@@ -3,8 +3,8 @@ package dev.kaptan.runtime.tar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.tar.TarEntry.Kind;
+import dev.kaptan.service.Program;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,15 +36,16 @@ class TarReaderTest {
         Files.writeString(files.resolve(LONG), "deep");
         var file = directory.resolve("archive");
         var created =
-                ProcessResult.of(
-                        "tar",
-                        "--format=" + format,
-                        "--sort=name",
-                        "-cf",
-                        file.toString(),
-                        "-C",
-                        files.toString(),
-                        ".");
+                Program.of(
+                                "tar",
+                                "--format=" + format,
+                                "--sort=name",
+                                "-cf",
+                                file.toString(),
+                                "-C",
+                                files.toString(),
+                                ".")
+                        .run();
         assertThat(created.succeeded()).as(created.lines().toString()).isTrue();
         return Files.readAllBytes(file);
     }

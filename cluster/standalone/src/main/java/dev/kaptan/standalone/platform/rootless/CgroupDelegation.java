@@ -2,7 +2,7 @@ package dev.kaptan.standalone.platform.rootless;
 
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.platform.ExternalPrograms;
+import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ public record CgroupDelegation(String name, Path record) {
         }
         var line = new ArrayList<>(SCOPE);
         line.add("true");
-        boolean systemd = ExternalPrograms.run(line).succeeded();
+        boolean systemd = Program.of(line).await().succeeded();
         var parent = systemd ? null : delegatedAncestor();
         if (!systemd && parent == null) {
             return command;
@@ -97,7 +97,7 @@ public record CgroupDelegation(String name, Path record) {
     /** Removes the subtree of a stopped cluster. systemd removes a scope by itself. */
     public void remove() throws IOException, InterruptedException {
         if (Files.exists(record)) {
-            ExternalPrograms.run(List.of("sh", "-c", REMOVE, "sh", Files.readString(record)));
+            Program.of("sh", "-c", REMOVE, "sh", Files.readString(record)).await();
             Files.delete(record);
         }
     }

@@ -4,6 +4,7 @@ import dev.kaptan.linux.CFunction;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.host.RootlessFiles;
+import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 import dev.kaptan.standalone.platform.Platform;
 
@@ -127,8 +128,7 @@ public record ClusterNamespaces(List<String> options) {
             ids.mapFor(holder.pid());
         }
         var result =
-                ExternalPrograms.run(
-                        List.of(
+                Program.of(
                                 "nsenter",
                                 "--target=" + holder.pid(),
                                 "--user",
@@ -142,7 +142,8 @@ public record ClusterNamespaces(List<String> options) {
                                         String.join(" | ", RootlessFiles.PRIVATE_NAMES),
                                         RootlessFiles.HOST_RUN,
                                         RootlessFiles.rootMount(),
-                                        Rootless.HostFact.ROOT_MOUNT.file())));
+                                        Rootless.HostFact.ROOT_MOUNT.file()))
+                        .await();
         if (!result.succeeded()) {
             throw new IOException(result.output().strip().lines().findFirst().orElse("no message"));
         }

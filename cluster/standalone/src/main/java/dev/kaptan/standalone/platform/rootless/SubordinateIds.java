@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.platform.rootless;
 
-import dev.kaptan.standalone.platform.ExternalPrograms;
+import dev.kaptan.service.Program;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ enum SubordinateIds {
         var command =
                 new ArrayList<>(List.of("new" + kind + "map", Long.toString(pid), "0", own, "1"));
         command.addAll(ranges);
-        if (ranges.isEmpty() || !ExternalPrograms.run(command).succeeded()) {
+        if (ranges.isEmpty() || !Program.of(command).await().succeeded()) {
             var process = Path.of("/proc", Long.toString(pid));
             if (this == GROUPS) {
                 Files.writeString(process.resolve("setgroups"), "deny");

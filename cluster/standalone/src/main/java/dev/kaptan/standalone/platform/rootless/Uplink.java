@@ -3,6 +3,7 @@ package dev.kaptan.standalone.platform.rootless;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.Rootless.HostFact;
 import dev.kaptan.linux.SocketTable;
+import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record Uplink(Path fetched, Path pidFile) {
             command.addAll(List.of(OPTIONS.split(" ")));
             command.addAll(
                     List.of("--netns", Rootless.NETWORK.toString(), "--pid", pidFile.toString()));
-            var result = ExternalPrograms.run(command);
+            var result = Program.of(command).await();
             failure = result.succeeded() ? null : describe(result.output());
         }
         HostFact.UPLINK_FAILURE.record(

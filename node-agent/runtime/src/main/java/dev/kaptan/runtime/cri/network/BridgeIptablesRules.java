@@ -1,7 +1,8 @@
 package dev.kaptan.runtime.cri.network;
 
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.runtime.adapter.ProcessResult;
+import dev.kaptan.service.ProcessResult;
+import dev.kaptan.service.Program;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +67,7 @@ final class BridgeIptablesRules {
     }
 
     boolean canMapPorts() {
-        return ProcessResult.of(iptables.toString(), "--version").succeeded();
+        return Program.of(iptables.toString(), "--version").run().succeeded();
     }
 
     /**
@@ -119,6 +120,6 @@ final class BridgeIptablesRules {
                                 action,
                                 rule.chain()));
         command.addAll(rule.options());
-        return ProcessResult.of(command.toArray(String[]::new));
+        return Program.of(command).run();
     }
 }
