@@ -22,6 +22,5 @@ files:
     - path: target/archives/java/kaptan-{{projectVersion}}.zip
     - path: target/archives/java/kaptan-{{projectVersion}}.cdx.json
     - path: target/archives/linux-amd64/kaptan-{{projectVersion}}-linux-amd64.tar.gz
-    - path: target/archives/linux-aarch64/kaptan-{{projectVersion}}-linux-aarch64.tar.gz
-    - path: target/archives/darwin-amd64/kaptan-{{projectVersion}}-darwin-x86_64.tar.gz
-    - path: target/archives/darwin-aarch64/kaptan-{{projectVersion}}-darwin-aarch64.tar.gz
+  globs:
+    - pattern: "glob:target/archives/{linux-aarch64,darwin-*}/kaptan-*.tar.gz"

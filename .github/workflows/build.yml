@@ -25,8 +25,10 @@ jobs:
           cache: maven
       - run: mvn -B -ntp verify
 
+  # tools/install-test-tools needs Debian 12, which GitHub does not host. A fork's pull request must not run there.
   integration:
-    runs-on: ubuntu-24.04
+    if: github.event_name == 'push'
+    runs-on: [self-hosted, linux, debian-12]
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
@@ -34,11 +36,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-          cache: maven
-      - name: Pull the test images
-        run: for image in busybox:1.36 nginx:1.27 nginx:1.28; do docker pull "$image"; done
-      # Packet rules and the embedded engine need root. Tests whose tools are missing are skipped.
-      - run: sudo --preserve-env=JAVA_HOME,PATH "$(command -v mvn)" -B -ntp -T2 -P integration verify
+      - run: sudo -E env "PATH=$PATH" .ci/run # fails if a test was skipped
+      - if: always()
+        run: sudo chown -R "$(id -u):$(id -g)" .
 
   # Also tests the action. On Linux, Pods run on the runner's Docker or inside one container; macOS runners have no Docker.
   cluster:
@@ -68,6 +68,9 @@ jobs:
   windows:
     runs-on: windows-2025
     timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash # PowerShell splits -Dmaven.test.skip at its first dot
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

@@ -27,20 +27,18 @@ jobs:
 
   # The executable needs the C library of its builder or a newer one, so these are the oldest runners.
   linux:
-    strategy:
-      matrix:
-        include:
-          - {runner: ubuntu-22.04, arch: amd64}
-          - {runner: ubuntu-22.04-arm, arch: aarch64}
     uses: ./.github/workflows/native.yml
-    with:
-      runner: ${{ matrix.runner }}
-      name: linux-${{ matrix.arch }}
+    with: {runner: ubuntu-22.04, name: linux-amd64}
+
+  linux-arm:
+    uses: ./.github/workflows/native.yml
+    with: {runner: ubuntu-22.04-arm, name: linux-aarch64}
 
   # The builder needs more memory than the standard macOS runners have. Later GraalVM releases have no build for Intel Macs.
   macos:
-    needs: linux
+    needs: [linux, linux-arm]
     strategy:
+      fail-fast: false
       matrix:
         include:
           - {runner: macos-15-large, arch: amd64, graalvm: 25.0.1}
@@ -52,8 +50,10 @@ jobs:
       graalvm: ${{ matrix.graalvm }}
       linux: linux-${{ matrix.arch }}
 
+  # It waits for the experimental platforms, but does not need them to succeed.
   publish:
-    needs: [archives, macos]
+    needs: [archives, linux, linux-arm, macos]
+    if: ${{ !cancelled() && needs.archives.result == 'success' && needs.linux.result == 'success' }}
     runs-on: ubuntu-24.04
     permissions:
       contents: write
