@@ -160,6 +160,23 @@ class DocumentsTest {
                 .isEmpty();
     }
 
+    @Test
+    void anAmendedDecisionNamesItsAmendment() throws IOException {
+        var amends = Pattern.compile("(?m)^Status:.*?Amends (.*?\\))(?:\\. |\\.?$)");
+        int checked = 0;
+        for (var decision : documents()) {
+            for (var list : find(amends, decision)) {
+                for (var link : LINK.matcher(list).results().toList()) {
+                    assertThat(decision.resolveSibling(link.group(1)))
+                            .content()
+                            .containsPattern("(?m)^Status:.*" + decision.getFileName());
+                    checked++;
+                }
+            }
+        }
+        assertThat(checked).isPositive();
+    }
+
     private static List<Path> documents() throws IOException {
         var others =
                 Stream.of(
@@ -168,6 +185,9 @@ class DocumentsTest {
                                 "CONTRIBUTING.md",
                                 "SECURITY.md",
                                 "findings/README.md",
+                                "testing/README.md",
+                                "libraries/api-model/README.md",
+                                "libraries/plugin-api/README.md",
                                 "api-gateway/README.md",
                                 "state-service/README.md",
                                 "scheduler-service/README.md",
