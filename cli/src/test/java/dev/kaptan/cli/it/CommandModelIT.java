@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Tests that no sequence of commands loses data, even if they are killed or find a stale file.
- * CONTRIBUTING.md describes the properties {@code kaptan.model.*}.
+ * testing/README.md describes the properties {@code kaptan.model.*}.
  */
 @Tag("nightly")
 @EnabledIf("dev.kaptan.cli.it.ControlPlaneIT#canSimulateHosts")

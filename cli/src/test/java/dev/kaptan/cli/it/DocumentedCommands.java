@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * The commands of a page in {@code docs/}: its {@code sh} blocks, and the lines of its {@code
- * console} blocks that have a prompt. CONTRIBUTING.md describes the comments before a block.
+ * console} blocks that have a prompt. testing/README.md describes the comments before a block.
  *
  * @param script empty if no command can be run
  * @param expected what the commands must print, in this order
