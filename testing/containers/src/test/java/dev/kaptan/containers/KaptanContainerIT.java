@@ -101,6 +101,38 @@ class KaptanContainerIT {
         assertThat(leftovers(desktop)).isEqualTo(before);
     }
 
+    @Test
+    @Tag("nightly")
+    void aFileOfKindDescribesTheNodes(SimulatedDesktop desktop, @TempDir Path project)
+            throws IOException {
+        var file =
+                Files.writeString(
+                        project.resolve("kind.yaml"),
+                        """
+                        kind: Cluster
+                        apiVersion: kind.x-k8s.io/v1alpha4
+                        name: shop
+                        networking: {apiServerPort: 7443}
+                        nodes:
+                        - role: control-plane
+                          extraPortMappings: [{containerPort: 80, hostPort: 8080}]
+                        - role: worker
+                          labels: {tier: web}
+                        """);
+        try (var cluster = new KaptanContainer().withConfig(MountableFile.forHostPath(file))) {
+            cluster.start();
+            try (var client =
+                    new KubernetesClientBuilder()
+                            .withConfig(Config.fromKubeconfig(cluster.getKubeconfig()))
+                            .build()) {
+                assertThat(client.nodes().list().getItems())
+                        .extracting(node -> node.getMetadata().getName())
+                        .containsExactly("shop-control-plane", "shop-worker");
+                assertThat(client.nodes().withLabel("tier", "web").list().getItems()).hasSize(1);
+            }
+        }
+    }
+
     private static void writeOrder(KubernetesClient client) throws Exception {
         var pods = client.pods().inNamespace("default");
         var pod = pods.resource(pods.list().getItems().getFirst());
