@@ -1,5 +1,6 @@
 package dev.kaptan.cli.check;
 
+import dev.kaptan.agent.staticpod.MirrorPodSyncer;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -9,7 +10,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import java.util.List;
 
-/** The RBAC objects, Namespaces, Pods and NetworkPolicies that the security checks inspect. */
+/**
+ * The objects that the security checks inspect.
+ *
+ * @param pods without those that only show the control plane, since no agent runs a mirror Pod
+ */
 public record ClusterObjects(
         RbacSnapshot rbacSnapshot,
         List<Namespace> namespaces,
@@ -20,7 +25,9 @@ public record ClusterObjects(
         return new ClusterObjects(
                 RbacSnapshot.read(client),
                 client.namespaces().list().getItems(),
-                client.pods().inAnyNamespace().list().getItems(),
+                client.pods().inAnyNamespace().list().getItems().stream()
+                        .filter(pod -> !MirrorPodSyncer.isOfProcess(pod))
+                        .toList(),
                 client.network().v1().networkPolicies().inAnyNamespace().list().getItems());
     }
 }
