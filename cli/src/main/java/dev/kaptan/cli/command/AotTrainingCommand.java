@@ -1,6 +1,5 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.DurableFiles;
@@ -9,7 +8,6 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
-import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.install.StartupCache;
@@ -18,8 +16,6 @@ import dev.kaptan.standalone.platform.ExternalPrograms;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.process.ClusterProcess;
 import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
-import dev.kaptan.standalone.store.StoreEndpointsFile;
-import dev.kaptan.standalone.supervisor.RestartHistory;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -84,6 +80,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
         return KaptanCommand.parser().execute("rehearse", version, version);
     }
 
+    /** Every start loads all cached classes, so it avoids what few clusters need, such as gRPC. */
     private int runCluster(Path directory) throws IOException, InterruptedException {
         Platform.current().startLoopback();
         var engine = new NodeEngine.Docker("unix://" + directory + "/no-engine");
@@ -105,9 +102,6 @@ public final class AotTrainingCommand implements Callable<Integer> {
                 try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
                     new TrainingWorkload(client, false).run();
                 }
-                Files.createDirectories(new DataDirectoryLayout(directory).run());
-                new StoreEndpointsFile(directory).write(onFreePorts.store(pki));
-                System.out.println(StatusReport.of(directory, RestartHistory.NONE, null).table());
                 process.stop();
             });
             return 0;
