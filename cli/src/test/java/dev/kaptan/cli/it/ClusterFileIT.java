@@ -27,7 +27,7 @@ class ClusterFileIT {
             kind: Cluster
             nodes:
             - name: %s
-            - {name: worker, labels: {site: "yes"}, taints: ["site:NoSchedule"], mounts: ["site:/srv/site:ro"]}
+            - {name: worker, labels: {site: "yes", tier: web}, taints: ["site:NoSchedule"], mounts: ["site:/srv/site:ro"]}
             publish: ["%d:31987"]
             set: {kaptan.agent.max-pods: 77}
             """;
@@ -90,6 +90,7 @@ class ClusterFileIT {
             Polling.await("the page", TIMEOUT)
                     .until(() -> curl.run(TIMEOUT).output().equals("mounted"));
 
+            cluster.plainLauncher("snapshot", "save", "served").orThrow();
             showsItsControlPlane(cluster);
             exportsItsLogs(cluster);
         }

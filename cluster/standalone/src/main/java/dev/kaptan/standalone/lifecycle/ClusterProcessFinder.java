@@ -40,14 +40,17 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
      * Returns the agents that run in their nodes' network namespaces, even if their parent is gone.
      */
     List<ProcessHandle> agents() {
-        var pattern = Pattern.compile(MAIN + " run-local-node --data-dir (.+?) --port=");
+        var pattern = MAIN + " run-local-node --data-dir (.+?) --port=";
         return ProcessHandle.allProcesses().filter(process -> matches(process, pattern)).toList();
     }
 
-    private boolean matches(ProcessHandle process, Pattern pattern) {
+    /** An option with several values has a line for each. */
+    private boolean matches(ProcessHandle process, String pattern) {
         // The JDK appends a space if it may not read the executable, as from another user
         // namespace.
-        var command = pattern.matcher(process.info().commandLine().orElse("").strip());
+        var command =
+                Pattern.compile(pattern, Pattern.DOTALL)
+                        .matcher(process.info().commandLine().orElse("").strip());
         try {
             return command.find()
                     && Files.isSameFile(Path.of(command.group(1)), layout.directory());
@@ -69,7 +72,7 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
     private @Nullable ProcessHandle find(Path pidFile, String pattern) {
         try {
             return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
-                    .filter(process -> matches(process, Pattern.compile(pattern)))
+                    .filter(process -> matches(process, pattern))
                     .orElse(null);
         } catch (IOException | NumberFormatException missingOrStale) {
             return null;

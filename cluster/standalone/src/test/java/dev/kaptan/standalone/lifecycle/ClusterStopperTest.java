@@ -46,7 +46,7 @@ class ClusterStopperTest {
                                 "run",
                                 "--data-dir",
                                 dataDirectory.toString(),
-                                "--nodes=2")
+                                "--node-label=a=b\nc=d")
                         .start();
         assertThat(process.getInputStream().read()).isEqualTo('\n');
         Files.writeString(cluster().layout().clusterPid(), process.pid() + "\n");
