@@ -11,15 +11,24 @@ import tools.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /** Copies data between a client's channels and a command until the command exits. */
 public final class RemoteCommandSession {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteCommandSession.class);
     private static final int CHUNK = 32 * 1024;
 
+    /** How long a command gets to read the input that was on its way when the client left. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
+
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean hasInput;
     private final StreamSession session;
     private final ExecChannels channels;
     private final ExecutorService threads;
@@ -46,6 +55,8 @@ public final class RemoteCommandSession {
             LOG.debug("The stream client disconnected: {}", gone.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
+        } finally {
+            ended.countDown();
         }
     }
 
@@ -81,6 +92,7 @@ public final class RemoteCommandSession {
     void received(byte channel, byte[] data) throws IOException {
         switch (channel) {
             case ExecChannels.STDIN -> {
+                hasInput = true;
                 session.stdin().write(data);
                 session.stdin().flush();
             }
@@ -109,13 +121,35 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Closes the session after the client has disconnected. */
+    /**
+     * Closes the session after the client has disconnected. Ansible disconnects right after its
+     * last byte, and containerd drops what it has queued for a closed connection, so input ends
+     * first.
+     */
     public void close() {
-        session.close();
+        if (!hasInput || ended.getCount() == 0) {
+            session.close();
+            return;
+        }
+        try {
+            threads.execute(session::closeStdin); // blocks if the command does not read
+            threads.execute(this::closeAfterExit);
+        } catch (RejectedExecutionException stopping) {
+            session.close();
+        }
+    }
+
+    private void closeAfterExit() {
+        try (session) {
+            var unused = ended.await(DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Terminates the command if it is still running. */
     public void hangUp() {
+        session.close();
         session.hangUp();
     }
 }
