@@ -44,8 +44,9 @@ record FileField(
         }
     }
 
+    /** As in kind, the field decides the type: a label 1.10 does not become 1.1. */
     private static JsonNode parse(String yaml) {
-        return Yaml.parse(yaml.getBytes(StandardCharsets.UTF_8));
+        return Yaml.parseAsText(yaml.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads the YAML in this field's block of text. */
@@ -127,10 +128,10 @@ record FileField(
 
     /** Returns false if it is absent. */
     boolean flag() {
-        if (!text().matches("true|false|")) {
+        if (!text().matches("(?i)true|yes|on|false|no|off|")) {
             refuse("must be true or false");
         }
-        return text().equals("true");
+        return text().matches("(?i)true|yes|on");
     }
 
     int count(int fallback, int max) {

@@ -48,7 +48,14 @@ final class KubeconfigCommand implements Callable<Integer> {
         return UserKubeconfig.find(System.getenv("KUBECONFIG"), UserDirectories.home());
     }
 
-    static void merge(ClusterHandle cluster) throws IOException {
+    /** A further start must not undo the user's choice of a context or a namespace. */
+    static void mergeIfMissing(ClusterHandle cluster) throws IOException {
+        if (!userKubeconfig().isCurrentFor(cluster.layout())) {
+            merge(cluster);
+        }
+    }
+
+    private static void merge(ClusterHandle cluster) throws IOException {
         var target = userKubeconfig();
         System.out.printf(
                 "Added the context %s to %s and selected it.%n",

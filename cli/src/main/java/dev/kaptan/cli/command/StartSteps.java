@@ -59,12 +59,15 @@ record StartSteps(ClusterHandle cluster, Map<ClusterSetting, String> flags) {
      * @throws IllegalArgumentException with all problems
      */
     void check() throws IOException {
-        if (flags.isEmpty()) {
-            return;
-        }
         var saved = saved();
         var config = saved.with(flags);
+        // While the cluster is down, others may take its ports and delete its mounts.
+        boolean down =
+                (saved.isSet(ClusterSetting.PUBLISH) || saved.isSet(ClusterSetting.NODE_MOUNT))
+                        && cluster.outerEngine() == null
+                        && cluster.state().isStopped();
         var given = ClusterConfig.DEFAULTS.with(flags);
+        var onHost = down ? config : given;
         var problems = new ArrayList<String>();
         if (flags.containsKey(ClusterSetting.NODE_NAMES)) {
             var _ = cluster.layout().nodeNamesAtStart(config.nodeNames());
@@ -82,11 +85,11 @@ record StartSteps(ClusterHandle cluster, Map<ClusterSetting, String> flags) {
                                     "%s %s names no node of %s"
                                             .formatted(setting.flag(), each, config.nodeNames())));
         }
-        given.nodeMountSources().stream()
+        onHost.nodeMountSources().stream()
                 .filter(Files::notExists)
                 .forEach(path -> problems.add("the mount's " + path + " does not exist"));
         if (!NodeContainerEnvironment.isPresent()) {
-            checkPorts(given.portMappings(), saved.portMappings(), problems);
+            checkPorts(onHost.portMappings(), down ? List.of() : saved.portMappings(), problems);
         }
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", problems));
@@ -135,7 +138,7 @@ record StartSteps(ClusterHandle cluster, Map<ClusterSetting, String> flags) {
         }
         var config = saved().with(flags);
         if (config.isSet(ClusterSetting.CONTEXT) && !NodeContainerEnvironment.isPresent()) {
-            KubeconfigCommand.merge(cluster);
+            KubeconfigCommand.mergeIfMissing(cluster);
         }
         if (config.isSet(ClusterSetting.IMAGE)) {
             var load =

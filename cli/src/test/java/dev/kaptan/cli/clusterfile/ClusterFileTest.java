@@ -55,6 +55,19 @@ class ClusterFileTest {
     }
 
     @Test
+    void aLabelKeepsItsText() throws IOException {
+        assertThat(
+                        flagsOf(
+                                KIND
+                                        + "nodes: [{role: control-plane, labels: {n: 1.10, gpu:"
+                                        + " yes, rack: 010}}]"))
+                .contains(
+                        "node-label n=1.10@kind-control-plane",
+                        "node-label gpu=yes@kind-control-plane",
+                        "node-label rack=010@kind-control-plane");
+    }
+
+    @Test
     void readsKindsNodesPortsMountsAndPatches() throws IOException {
         Files.createFile(directory.resolve("audit.yaml"));
         var text =

@@ -93,6 +93,10 @@ class ClusterFileIT {
             cluster.plainLauncher("snapshot", "save", "served").orThrow();
             showsItsControlPlane(cluster);
             exportsItsLogs(cluster);
+            try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                assertThat(cluster.plainLauncher("up").all())
+                        .contains("port " + port + " is in use");
+            }
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The user's kubeconfig file. Kaptan's entries refer to certificates by path, so they stay valid
@@ -103,6 +104,26 @@ public record UserKubeconfig(Path file) {
         });
     }
 
+    /** Returns whether {@link #merge} has added the cluster with its present name and address. */
+    public boolean isCurrentFor(DataDirectoryLayout cluster) throws IOException {
+        var own = read(cluster.kubeconfig());
+        var server = field(entries(own, "clusters").getFirst(), "cluster", "server");
+        var names = Pattern.quote(String.valueOf(own.get("current-context"))) + "(-\\d+)?";
+        return Files.exists(file)
+                && entries(read(file), "clusters").stream()
+                        .anyMatch(entry ->
+                                isOf(cluster, entry)
+                                        && name(entry).matches(names)
+                                        && Objects.equals(
+                                                server, field(entry, "cluster", "server")));
+    }
+
+    private static boolean isOf(DataDirectoryLayout cluster, Object entry) {
+        return cluster.caCertificate()
+                .toString()
+                .equals(field(entry, "cluster", "certificate-authority"));
+    }
+
     /** Removes the entries that {@link #merge} added, and returns whether there were any. */
     public boolean remove(DataDirectoryLayout cluster) throws IOException {
         return Files.exists(file)
@@ -113,10 +134,7 @@ public record UserKubeconfig(Path file) {
     private static boolean removeEntries(Map<String, Object> config, DataDirectoryLayout cluster) {
         var names =
                 entries(config, "clusters").stream()
-                        .filter(entry ->
-                                cluster.caCertificate()
-                                        .toString()
-                                        .equals(field(entry, "cluster", "certificate-authority")))
+                        .filter(entry -> isOf(cluster, entry))
                         .map(UserKubeconfig::name)
                         .toList();
         for (var section : SECTIONS) {

@@ -69,6 +69,8 @@ class UserKubeconfigTest {
         var file = new UserKubeconfig(directory.resolve(".kube/config"));
         file.merge(cluster("a", 6443));
         assertThat(file.merge(cluster("b", 6543))).isEqualTo("kaptan-2");
+        assertThat(file.isCurrentFor(cluster("b", 6543))).isTrue();
+        assertThat(file.isCurrentFor(cluster("a", 7443))).isFalse();
         assertThat(file.merge(cluster("a", 7443))).isEqualTo("kaptan");
         assertThat(file.file()).content().contains(":7443", ":6543").doesNotContain(":6443");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.file())))

@@ -78,6 +78,11 @@ public final class Yaml {
         return YamlReader.readAll(yaml);
     }
 
+    /** Like {@link #parse}, but every scalar other than null stays the text that was written. */
+    public static JsonNode parseAsText(byte[] yaml) {
+        return YamlReader.readAsText(yaml);
+    }
+
     /** Parses a document that must be an object. */
     public static ObjectNode parseObject(byte[] yaml) {
         if (parse(yaml) instanceof ObjectNode object) {

@@ -52,6 +52,7 @@ final class YamlReader {
     private final Iterator<Event> events;
     private final Map<Anchor, JsonNode> anchors = new HashMap<>();
     private final List<String> duplicates = new ArrayList<>();
+    private boolean keepsText;
     private long repeated;
     private int depth;
 
@@ -66,6 +67,15 @@ final class YamlReader {
      */
     static Yaml.ParsedYaml read(byte[] yaml) {
         return read(yaml, reader -> new Yaml.ParsedYaml(reader.document(), reader.duplicates));
+    }
+
+    static JsonNode readAsText(byte[] yaml) {
+        return read(
+                yaml,
+                reader -> {
+                    reader.keepsText = true;
+                    return reader.document();
+                });
     }
 
     static List<JsonNode> readAll(byte[] yaml) {
@@ -156,14 +166,15 @@ final class YamlReader {
         node.forEach(this::count);
     }
 
-    private static JsonNode scalar(ScalarEvent event) {
+    private JsonNode scalar(ScalarEvent event) {
         String tag = event.getTag().orElse("");
         boolean resolved =
                 tag.isEmpty()
                         ? event.isPlain()
                         : List.of("bool", "int", "float", "null").contains(tag.replace(TAGS, ""));
-        return resolved
-                ? YamlScalarResolver.of(event.getValue())
+        var value = resolved ? YamlScalarResolver.of(event.getValue()) : null;
+        return value != null && (!keepsText || value.isNull())
+                ? value
                 : JsonNodeFactory.instance.stringNode(event.getValue());
     }
 
