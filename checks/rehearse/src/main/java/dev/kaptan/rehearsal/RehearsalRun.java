@@ -103,9 +103,9 @@ final class RehearsalRun implements AutoCloseable {
             Tools tools,
             KubernetesRelease release,
             boolean namesVersion,
-            CoverageNotes coverage)
+            CoverageNotes coverage,
+            SecretValues secrets)
             throws IOException, InterruptedException {
-        var secrets = new SecretValues();
         try (var run = new RehearsalRun(plan, tools, release, secrets, coverage)) {
             return run.perform();
         } catch (IllegalArgumentException failure) {

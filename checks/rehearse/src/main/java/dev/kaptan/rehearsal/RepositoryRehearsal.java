@@ -4,6 +4,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
 import dev.kaptan.rehearsal.gitops.RepositoryChanges;
+import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
@@ -52,7 +53,7 @@ final class RepositoryRehearsal {
                                     executor.submit(() ->
                                             attempt(
                                                     change,
-                                                    changes.provided(),
+                                                    changes,
                                                     version,
                                                     versions.size() > 1))));
                 }
@@ -71,18 +72,21 @@ final class RepositoryRehearsal {
 
     private List<RehearsalReport.Run> attempt(
             RepositoryChanges.Change change,
-            Set<String> provided,
+            RepositoryChanges all,
             KubernetesRelease version,
             boolean namesVersion)
             throws InterruptedException {
+        var secrets = new SecretValues();
+        all.secrets().forEach(secrets::addValue);
         try {
-            return rehearse(change, provided, version, namesVersion);
+            return rehearse(change, all.provided(), version, namesVersion, secrets);
         } catch (IOException | RuntimeException failure) {
             var reason =
                     failure instanceof IllegalArgumentException
                             ? String.valueOf(failure.getMessage())
                             : failure.toString();
-            return List.of(RehearsalReport.Run.leftOut(change.label(), List.of(reason)));
+            return List.of(
+                    RehearsalReport.Run.leftOut(change.label(), List.of(secrets.redact(reason))));
         }
     }
 
@@ -91,7 +95,8 @@ final class RepositoryRehearsal {
             RepositoryChanges.Change change,
             Set<String> provided,
             KubernetesRelease version,
-            boolean namesVersion)
+            boolean namesVersion,
+            SecretValues secrets)
             throws IOException, InterruptedException {
         var release = change.latest();
         var own = tools.forRelease(release.target().name(), release.target().namespace());
@@ -132,7 +137,7 @@ final class RepositoryRehearsal {
                         rollback && old != null && change.next() != null,
                         change.label(),
                         change.neighbors());
-        return List.of(RehearsalRun.perform(plan, own, version, namesVersion, coverage));
+        return List.of(RehearsalRun.perform(plan, own, version, namesVersion, coverage, secrets));
     }
 
     private static List<ObjectNode> objectsOf(Version.Synced version) {

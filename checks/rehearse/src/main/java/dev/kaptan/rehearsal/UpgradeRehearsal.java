@@ -5,6 +5,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
 import dev.kaptan.rehearsal.gitops.RepositoryChanges;
+import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.Charts;
 import dev.kaptan.rehearsal.tool.ManifestDocuments;
@@ -148,7 +149,12 @@ public record UpgradeRehearsal(
             for (var release : releases) {
                 runs.add(
                         RehearsalRun.perform(
-                                plan, tools, release, releases.size() > 1, new CoverageNotes()));
+                                plan,
+                                tools,
+                                release,
+                                releases.size() > 1,
+                                new CoverageNotes(),
+                                new SecretValues()));
             }
             return new RehearsalReport(subject(plan), runs, policy);
         }

@@ -7,6 +7,8 @@ import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +63,26 @@ class RehearseGitOpsIT extends RehearseFixture {
     private static final String OWN_CHART =
             "chart: ./chart, sourceRef: {kind: GitRepository, name: flux-system}";
 
+    private static final String WITH_VALUES =
+            """
+            apiVersion: source.toolkit.fluxcd.io/v1
+            kind: GitRepository
+            metadata: {name: flux-system}
+            spec: {url: "https://example.org/repo.git", ref: {branch: main}}
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: settings, labels: {a: b}}
+            stringData: {values.yaml: "%s"}
+            ---
+            apiVersion: helm.toolkit.fluxcd.io/v2
+            kind: HelmRelease
+            metadata: {name: web}
+            spec:
+              interval: 1m
+              chart: {spec: {chart: ./chart, sourceRef: {kind: GitRepository, name: flux-system}}}
+              valuesFrom: [{kind: Secret, name: settings}]
+            """;
     private static final String APPLICATION =
             """
             apiVersion: argoproj.io/v1alpha1
@@ -140,6 +162,43 @@ class RehearseGitOpsIT extends RehearseFixture {
                 .doesNotContain("shop/same");
     }
 
+    /** Each change is to the only release. None has a finding, and none may pass. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    tag: 1          | tag: [1                       | are no YAML mapping
+                    name: settings} | name: settings, valuesKey: a} | has no key a
+                    branch: main    | branch: next                  | URL or branch
+                    interval: 1m    | kubeConfig: {}                | does not apply
+                    """)
+    void aChangeThatCannotBeRehearsedIsLeftOut(String from, String to, String reason)
+            throws IOException {
+        chart("repo/chart", 1, WEB.formatted("{{ .Values.tag }}", ""));
+        var text = WITH_VALUES.formatted("tag: 1");
+        file("repo/all.yaml", text);
+        commit("repo");
+        file("repo/all.yaml", text.replace(from, to));
+
+        var result = rehearseChanges();
+
+        assertThat(result.output()).contains(reason, "left out 1");
+        assertThat(result.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aValueFromASecretIsRedactedInOtherObjects() throws IOException {
+        chart("repo/chart", 1, JOB.formatted("migrate", "", "{{ .Values.tag }}"));
+        file("repo/all.yaml", WITH_VALUES.formatted("tag: first-password"));
+        commit("repo");
+        file("repo/all.yaml", WITH_VALUES.formatted("tag: second-password"));
+
+        assertThat(rehearseChanges().all())
+                .contains("rejected Job/migrate", "(redacted)")
+                .doesNotContain("-password");
+    }
+
     private void writeArgo(int version) throws IOException {
         file("repo/root.yaml", APPLICATION.formatted("root", "path: apps"));
         file(
@@ -193,14 +252,17 @@ class RehearseGitOpsIT extends RehearseFixture {
                 "repo/all.yaml",
                 KUSTOMIZATION.formatted("base", "a")
                         + HELM_RELEASE.formatted("linked", OWN_CHART, "")
-                        + APPLICATION.formatted("up", "path: ../outside"));
+                        + APPLICATION.formatted("up", "path: ../outside")
+                        + APPLICATION.formatted("schema", "path: schema"));
+        chart("repo/schema", 1, WEB.formatted(1, ""));
+        file("repo/schema/values.schema.json", "{\"$ref\": \"other.json\"}");
 
         var result = rehearseChanges();
 
         assertThat(result.exitCode()).as(result.all()).isEqualTo(1);
         assertThat(result.output().lines())
                 .filteredOn(line -> line.endsWith("leads outside the repository"))
-                .hasSize(3);
+                .hasSize(4);
         assertThat(result.output()).contains("examined 0 objects");
     }
 }

@@ -1,7 +1,5 @@
 package dev.kaptan.rehearsal.gitops;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
@@ -36,6 +34,10 @@ final class ArgoDeclarations {
     /** {@code [OLD=]NAME[:TAG][@DIGEST]} */
     private static final Pattern IMAGE =
             Pattern.compile("(?:([^=]+)=)?(.+?)(?::([^:/@]+))?(?:@(.+))?");
+
+    private static final String KNOWN_FIELDS =
+            "source sources destination syncPolicy ignoreDifferences project info"
+                    + " revisionHistoryLimit";
 
     private final Repository repository;
     private final ObjectNode application;
@@ -111,7 +113,7 @@ final class ArgoDeclarations {
                 directories,
                 files,
                 Map.of(),
-                Map.of("destination's namespace", namespace),
+                fixed(),
                 (tools, version) -> render(policy, tools, version),
                 cascades
                         ? new Version.Synced(
@@ -120,6 +122,18 @@ final class ArgoDeclarations {
                                 new SyncPolicy.ArgoCd(true, options, Json.array()),
                                 null)
                         : null);
+    }
+
+    private Map<String, String> fixed() throws IOException {
+        var own = new TreeSet<String>();
+        for (var source : sources) {
+            if (isOwn(source)) {
+                own.add(Json.text(source, "repoURL") + " " + Json.text(source, "targetRevision"));
+            }
+        }
+        var fixed = Declaration.fixed(spec, KNOWN_FIELDS, own.isEmpty() ? null : own.toString());
+        fixed.put("destination", spec.path("destination").toString());
+        return fixed;
     }
 
     private String releaseName(JsonNode source) {
@@ -251,9 +265,8 @@ final class ArgoDeclarations {
                                 List.of(
                                         helm.path("valuesObject").isObject()
                                                 ? helm.path("valuesObject")
-                                                : Charts.parse(
-                                                        Json.text(helm, "values")
-                                                                .getBytes(UTF_8)))));
+                                                : Charts.values(
+                                                        Json.text(helm, "values"), "its source"))));
         helm.path("parameters")
                 .forEach(each ->
                         values.add(

@@ -40,6 +40,14 @@ final class FluxDeclarations {
 
     private static final Pattern VARIABLE =
             Pattern.compile("(\\$?)\\$\\{([A-Za-z_]\\w*)(:?[-=]|//?)?([^${}]*)}");
+    private static final String KUSTOMIZATION_FIELDS =
+            "path sourceRef patches images components namePrefix nameSuffix targetNamespace"
+                + " postBuild prune force deletionPolicy decryption interval retryInterval timeout"
+                + " wait dependsOn healthChecks healthCheckExprs suspend";
+    private static final String RELEASE_FIELDS =
+            "chart chartRef releaseName targetNamespace storageNamespace values valuesFrom"
+                + " postRenderers install upgrade rollback uninstall test driftDetection interval"
+                + " timeout dependsOn maxHistory suspend";
     private static final int MAX_NAME_LENGTH = 53;
     private static final int NAME_HASH_LENGTH = 12;
 
@@ -77,6 +85,12 @@ final class FluxDeclarations {
         return !(git && (pin.has("tag") || pin.has("semver")))
                 && repository.isOwn(
                         Json.text(source, "spec", "url"), git ? revisionOf(source) : "", path);
+    }
+
+    private static String identity(JsonNode user, JsonNode source) {
+        return Json.text(user, "sourceRef", "name")
+                + Json.text(source, "spec", "url")
+                + Json.at(source, "spec", "ref");
     }
 
     private static String revisionOf(JsonNode source) {
@@ -126,7 +140,7 @@ final class FluxDeclarations {
                         ? Kustomizations.inputs(packed, repository.resolve(path), overlay)
                         : Set.of(),
                 assumed,
-                Map.of(),
+                Declaration.fixed(spec, KUSTOMIZATION_FIELDS, own ? identity(spec, source) : null),
                 (tools, version) -> {
                     var tree =
                             packed != null
@@ -200,6 +214,9 @@ final class FluxDeclarations {
                                                 UTF_8)
                                         : value.asString("")));
         object.path("stringData").forEachEntry((key, value) -> data.put(key, value.asString("")));
+        if (encoded) {
+            repository.addSecrets(data.values());
+        }
         return data;
     }
 
@@ -271,6 +288,10 @@ final class FluxDeclarations {
                     "Its postRenderers change nothing that matters.",
                     Sha256.hex(spec.path("postRenderers").toString()));
         }
+        var fixed = Declaration.fixed(spec, RELEASE_FIELDS, own ? identity(chart, source) : null);
+        if (sourceKind.equals("HelmRepository")) {
+            fixed.put("chart's name, for which Flux uninstalls the release first", path);
+        }
         return new Declaration(
                 new Release.Target(
                         "helm/%s/%s/%s"
@@ -289,9 +310,7 @@ final class FluxDeclarations {
                 Set.of(),
                 files,
                 assumed,
-                sourceKind.equals("HelmRepository")
-                        ? Map.of("chart's name, for which Flux uninstalls the release first", path)
-                        : Map.of(),
+                fixed,
                 (tools, version) -> {
                     var charts = new Charts(tools);
                     var tree = !inTree ? null : own ? repository.tree() : fetch(source, tools);
@@ -362,9 +381,13 @@ final class FluxDeclarations {
     private JsonNode values(List<String> assignments) {
         JsonNode values = Json.object();
         for (var reference : spec.path("valuesFrom")) {
-            var text =
-                    dataOf(reference, "The values of %s change nothing that matters.")
-                            .get(reference.path("valuesKey").asString("values.yaml"));
+            var data = dataOf(reference, "The values of %s change nothing that matters.");
+            var key = reference.path("valuesKey").asString("values.yaml");
+            var source = Json.text(reference, "kind") + "/" + Json.text(reference, "name");
+            var text = data.get(key);
+            if (text == null && !data.isEmpty()) {
+                throw new IllegalArgumentException("%s has no key %s".formatted(source, key));
+            }
             if (reference.has("targetPath")) {
                 assignments.add(
                         "--set=%s=%s"
@@ -374,10 +397,20 @@ final class FluxDeclarations {
                                                 ? "unknown"
                                                 : text.replaceAll("[\\\\,]", "\\\\$0")));
             } else if (text != null) {
-                values = Charts.merge(values, Charts.parse(text.getBytes(UTF_8)));
+                var more = Charts.values(text, source);
+                if (Json.text(reference, "kind").equals("Secret")) {
+                    repository.addSecrets(strings(more).toList());
+                }
+                values = Charts.merge(values, more);
             }
         }
         return spec.path("values").isObject() ? Charts.merge(values, spec.path("values")) : values;
+    }
+
+    private static Stream<String> strings(JsonNode node) {
+        return node.isString()
+                ? Stream.of(node.asString())
+                : node.valueStream().flatMap(FluxDeclarations::strings);
     }
 
     /** Leaves out the options that the user's Helm lacks. */

@@ -253,7 +253,8 @@ final class ReleaseFinder {
                 Sha256.hex(
                         declaration.settings()
                                 + repository.tree().digest(declaration.files())
-                                + declaration.assumed());
+                                + declaration.assumed()
+                                + declaration.fixed());
         Release.Source source =
                 (own, version) ->
                         decrypted(declaration.source().resolve(own, version), each -> true);

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -46,6 +47,7 @@ final class Repository {
 
     private final SourceTree tree;
     private final List<String> remotes;
+    private final Set<String> secrets = new HashSet<>();
     private final Map<Path, String> texts = new TreeMap<>();
     private final Map<Path, List<ObjectNode>> objects = new HashMap<>();
 
@@ -155,6 +157,15 @@ final class Repository {
                                 && objectsOf(file).stream()
                                         .anyMatch(each -> GitOpsKinds.deploys(ObjectRef.of(each))))
                 .toList();
+    }
+
+    void addSecrets(Collection<String> values) {
+        secrets.addAll(values);
+    }
+
+    /** Returns the values and variables that releases take from Secrets. */
+    Set<String> secrets() {
+        return secrets;
     }
 
     void addBuilt(String scope, List<Manifest> manifests) {

@@ -27,8 +27,10 @@ import java.util.stream.Stream;
  *
  * @param leftOut lines that name the changed files that no release reads
  * @param provided the names of the objects that the new version has for its Pods, in any release
+ * @param secrets the values that releases take from Secrets, in either version
  */
-public record RepositoryChanges(List<Change> releases, List<String> leftOut, Set<String> provided) {
+public record RepositoryChanges(
+        List<Change> releases, List<String> leftOut, Set<String> provided, Set<String> secrets) {
 
     private static final Pattern HELMFILE =
             Pattern.compile("(.*/)?helmfile[^/]*(/.*)?\\.(ya?ml|gotmpl)");
@@ -172,7 +174,11 @@ public record RepositoryChanges(List<Change> releases, List<String> leftOut, Set
                     }
                 });
         return new RepositoryChanges(
-                changes, leftOut, changes.isEmpty() ? Set.of() : after.providedNames());
+                changes,
+                leftOut,
+                changes.isEmpty() ? Set.of() : after.providedNames(),
+                Stream.concat(before.secrets().stream(), after.secrets().stream())
+                        .collect(Collectors.toSet()));
     }
 
     /** A release that several clusters have is told apart by its scope. */

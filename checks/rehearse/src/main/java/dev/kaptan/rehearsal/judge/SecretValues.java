@@ -56,7 +56,8 @@ public final class SecretValues {
         }
     }
 
-    private void addValue(String value) {
+    /** Takes note of a value that may reach objects other than Secrets. */
+    public void addValue(String value) {
         var quoted = JsonNodeFactory.instance.stringNode(value.strip()).toString();
         var escaped = quoted.substring(1, quoted.length() - 1);
         if (value.strip().length() >= MIN_LENGTH) {

@@ -142,7 +142,32 @@ public final class Charts {
                 }
             }
         }
+        for (var file : found) {
+            if (file.endsWith("values.schema.json")) {
+                requireNoOtherFile(tree, file);
+            }
+        }
         return found;
+    }
+
+    /** Helm follows a schema's references. Without a URL as its ID, relative ones are files. */
+    private static void requireNoOtherFile(SourceTree tree, Path file) throws IOException {
+        var schema = read(file);
+        boolean remote = Json.text(schema, "$id").matches("https?://.*");
+        if (Stream.of("$ref", "$dynamicRef", "$recursiveRef", "$schema", "$id")
+                .flatMap(key ->
+                        schema.findValues(key).stream()
+                                .filter(JsonNode::isString)
+                                .map(JsonNode::asString)
+                                .filter(each ->
+                                        !each.matches("(?s)(#|https?://|urn:).*")
+                                                && (each.contains(":")
+                                                        || !(remote || key.equals("$id")))))
+                .findAny()
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "a reference in %s leads outside the repository".formatted(tree.nameOf(file)));
+        }
     }
 
     private static @Nullable Path localPath(SourceTree tree, Path chart, JsonNode dependency)
@@ -287,7 +312,7 @@ public final class Charts {
     }
 
     /** Returns the mapping in a YAML text; an empty one if it has none. */
-    public static JsonNode parse(byte[] text) {
+    private static JsonNode parse(byte[] text) {
         try {
             return Yaml.parseAll(text).stream()
                     .filter(JsonNode::isObject)
@@ -296,6 +321,24 @@ public final class Charts {
         } catch (MalformedBodyException malformed) {
             return Json.object();
         }
+    }
+
+    /**
+     * Parses values, which are empty if the text has none.
+     *
+     * @throws IllegalArgumentException if it is no mapping; the message does not quote it
+     */
+    public static JsonNode values(String text, String source) {
+        try {
+            var values = Yaml.parse(text.getBytes(UTF_8));
+            if (values.isObject() || values.isNull() || values.isMissingNode()) {
+                return values.isObject() ? values : Json.object();
+            }
+        } catch (MalformedBodyException mayQuoteASecret) {
+            // It is reported below.
+        }
+        throw new IllegalArgumentException(
+                "the values of %s are no YAML mapping".formatted(source));
     }
 
     /**

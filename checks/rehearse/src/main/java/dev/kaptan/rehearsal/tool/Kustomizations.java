@@ -14,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -166,17 +167,14 @@ public final class Kustomizations {
                             var fields = overlay.deepCopy();
                             var resources = fields.putArray("resources");
                             for (var each : resources(tree, directory)) {
+                                var copy = root.resolve(tree.nameOf(each));
+                                if (!Files.isDirectory(each) && !Files.exists(copy)) {
+                                    Files.createDirectories(
+                                            Objects.requireNonNull(copy.getParent()));
+                                    Files.copy(each, copy);
+                                }
                                 resources.add(
-                                        root.relativize(
-                                                        Files.isDirectory(each)
-                                                                ? each
-                                                                : Files.copy(
-                                                                        each,
-                                                                        root.resolve(
-                                                                                resources.size()
-                                                                                        + "-"
-                                                                                        + each
-                                                                                                .getFileName())))
+                                        root.relativize(Files.isDirectory(each) ? each : copy)
                                                 .toString());
                             }
                             if (resources.isEmpty()) {
