@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.it.RestrictedHost.Privileges;
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -200,7 +201,13 @@ class OrdinaryUserIT {
                 host.await(FROM_POD.formatted(RestrictedHost.NEIGHBOR), "reached");
                 host.await(FROM_POD.formatted("host.kaptan.internal:5432"), "reached");
             }
-            assertThat(server.output()).contains("192.168.77.").doesNotContain("127.0.0.1");
+            // A current pasta reaches the host before the cluster has noticed its new address.
+            Polling.await("a request from the new address")
+                    .until(() -> {
+                        host.await(FROM_POD.formatted("host.kaptan.internal:5432"), "reached");
+                        return server.output().contains("192.168.77.");
+                    });
+            assertThat(server.output()).doesNotContain("127.0.0.1");
 
             assertThat(host.asRoot().shell(UDP_FROM_POD.formatted(RestrictedHost.NEIGHBOR)))
                     .isEqualTo("30000\n");
