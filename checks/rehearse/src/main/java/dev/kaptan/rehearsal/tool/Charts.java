@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,9 +143,11 @@ public final class Charts {
                 }
             }
         }
-        for (var file : found) {
-            if (file.endsWith("values.schema.json")) {
-                requireNoOtherFile(tree, file);
+        for (var directory : pending.stream().filter(Files::isDirectory).toList()) {
+            try (var all = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
+                for (var file : all.filter(each -> each.endsWith("values.schema.json")).toList()) {
+                    requireNoOtherFile(tree, file);
+                }
             }
         }
         return found;
@@ -152,22 +155,30 @@ public final class Charts {
 
     /** Helm follows a schema's references. Without a URL as its ID, relative ones are files. */
     private static void requireNoOtherFile(SourceTree tree, Path file) throws IOException {
-        var schema = read(file);
-        boolean remote = Json.text(schema, "$id").matches("https?://.*");
-        if (Stream.of("$ref", "$dynamicRef", "$recursiveRef", "$schema", "$id")
-                .flatMap(key ->
-                        schema.findValues(key).stream()
-                                .filter(JsonNode::isString)
-                                .map(JsonNode::asString)
-                                .filter(each ->
-                                        !each.matches("(?s)(#|https?://|urn:).*")
-                                                && (each.contains(":")
-                                                        || !(remote || key.equals("$id")))))
-                .findAny()
-                .isPresent()) {
+        JsonNode schema;
+        try {
+            schema =
+                    Files.size(file) == 0
+                            ? Json.object()
+                            : Json.parseObject(Files.readAllBytes(file));
+        } catch (MalformedBodyException e) {
+            throw new IllegalArgumentException(tree.nameOf(file) + " is no JSON object", e);
+        }
+        if (namesFile(schema, Json.text(schema, "$id").matches("https?://.*"))) {
             throw new IllegalArgumentException(
                     "a reference in %s leads outside the repository".formatted(tree.nameOf(file)));
         }
+    }
+
+    private static boolean namesFile(JsonNode schema, boolean remote) {
+        for (var key : List.of("$ref", "$dynamicRef", "$recursiveRef", "$schema", "$id")) {
+            var target = schema.path(key).isString() ? schema.path(key).asString() : "#";
+            if (!target.matches("(?s)(#|https?://|urn:).*")
+                    && (target.contains(":") || !(remote || key.equals("$id")))) {
+                return true;
+            }
+        }
+        return schema.valueStream().anyMatch(each -> namesFile(each, remote));
     }
 
     private static @Nullable Path localPath(SourceTree tree, Path chart, JsonNode dependency)
