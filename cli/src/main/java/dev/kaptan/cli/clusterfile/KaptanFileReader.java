@@ -40,14 +40,7 @@ record KaptanFileReader(OptionsBuilder options) {
             var node = nodes.get(i).keys("name labels taints mounts");
             var name = node.get("name").textOr("node-" + (i + 1));
             options.add(ClusterSetting.NODE_NAMES, name, node.get("name"));
-            node.get("labels")
-                    .entries()
-                    .forEach((key, value) ->
-                            options.add(
-                                    ClusterSetting.NODE_LABEL,
-                                    key + "=" + value.text(),
-                                    name,
-                                    value));
+            options.labels(node.get("labels"), name);
             node.get("taints")
                     .items()
                     .forEach(each ->

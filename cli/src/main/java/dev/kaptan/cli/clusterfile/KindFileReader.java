@@ -88,11 +88,7 @@ record KindFileReader(OptionsBuilder options) {
 
     private void readNode(String name, FileField node) {
         node.keys("role image labels extraMounts extraPortMappings" + PATCHES);
-        node.get("labels")
-                .entries()
-                .forEach((key, value) ->
-                        options.add(
-                                ClusterSetting.NODE_LABEL, key + "=" + value.text(), name, value));
+        options.labels(node.get("labels"), name);
         for (var mount : node.get("extraMounts").items()) {
             mount.keys("hostPath containerPath readOnly selinuxRelabel propagation");
             options.mount(
@@ -127,14 +123,7 @@ record KindFileReader(OptionsBuilder options) {
                         + " kubeProxyMode dnsSearch");
         options.addIfSet(ClusterSetting.IP_FAMILY, networking.get("ipFamily"));
         options.apiServer(networking.get("apiServerAddress"), networking.get("apiServerPort"));
-        options.subnet(
-                ClusterSetting.POD_CIDR,
-                networking.get("podSubnet").text(),
-                networking.get("podSubnet"));
-        options.subnet(
-                ClusterSetting.SERVICE_CIDR,
-                networking.get("serviceSubnet").text(),
-                networking.get("serviceSubnet"));
+        options.subnets(networking);
         networking.get("dnsSearch").refuseIfSet("Pods get the search domains of the host");
         if (networking.get("disableDefaultCNI").flag()) {
             options.disableNetwork(

@@ -68,14 +68,7 @@ record KubeadmPatchReader(OptionsBuilder options, String node, boolean first) {
                     field.note("has no effect: the control plane needs no images");
             case "ClusterConfiguration.networking" -> {
                 field.keys("podSubnet serviceSubnet dnsDomain");
-                options.subnet(
-                        ClusterSetting.POD_CIDR,
-                        field.get("podSubnet").text(),
-                        field.get("podSubnet"));
-                options.subnet(
-                        ClusterSetting.SERVICE_CIDR,
-                        field.get("serviceSubnet").text(),
-                        field.get("serviceSubnet"));
+                options.subnets(field);
                 flags().other(
                                 "cluster-domain",
                                 field.get("dnsDomain").textOr("cluster.local"),

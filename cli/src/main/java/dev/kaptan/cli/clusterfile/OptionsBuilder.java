@@ -282,4 +282,18 @@ final class OptionsBuilder {
                     }
                 });
     }
+
+    /** Adds the ranges of a {@code networking} section, which kind and kubeadm share. */
+    void subnets(FileField networking) {
+        var pods = networking.get("podSubnet");
+        var services = networking.get("serviceSubnet");
+        subnet(ClusterSetting.POD_CIDR, pods.text(), pods);
+        subnet(ClusterSetting.SERVICE_CIDR, services.text(), services);
+    }
+
+    void labels(FileField map, String node) {
+        map.entries()
+                .forEach((key, value) ->
+                        add(ClusterSetting.NODE_LABEL, key + "=" + value.text(), node, value));
+    }
 }

@@ -78,8 +78,8 @@ final class SecretRule {
     }
 
     /**
-     * A value that nobody chose does harm if something remembers the old one: a volume, or a Pod
-     * that is not restarted while others are. Any other change is a new setting.
+     * A generated value does harm if something still has the old one: a volume, or a Pod that is
+     * not restarted while others are. Any other change is a new setting.
      */
     private static boolean isHarmful(ObjectNode secret, String key, Transition upgrade) {
         var ref = ObjectRef.of(secret);

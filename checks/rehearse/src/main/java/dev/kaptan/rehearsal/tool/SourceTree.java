@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A checkout, or a revision of one. Its files may come from a stranger's pull request, so no path
+ * A checkout, or a revision of one. Its files may come from an untrusted pull request, so no path
  * and no link in them may lead outside.
  *
  * @param root a real path
