@@ -3,12 +3,14 @@ package dev.kaptan.rehearsal.judge;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.observation.timeline.ObjectFields;
 
+import tools.jackson.databind.JsonNode;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Reports workloads that lose permissions. A narrower role is intended, and so a warning. A role
- * that remains but no longer reaches the workload is not.
+ * that remains but no longer reaches the workload is not, and neither is a new kind that its operator may not read.
  */
 final class PermissionRule {
 
@@ -17,7 +19,7 @@ final class PermissionRule {
     private PermissionRule() {}
 
     static List<UpgradeFinding> apply(Transition upgrade) {
-        var findings = new ArrayList<UpgradeFinding>();
+        var findings = new ArrayList<>(unreadableKinds(upgrade));
         for (var old : upgrade.before().state().workloads()) {
             var next = upgrade.after().state().workload(old.ref());
             if (next == null || !next.isReplicated()) {
@@ -86,6 +88,46 @@ final class PermissionRule {
                             .warningIf(!unbound));
         }
         return findings;
+    }
+
+    /** An operator that lists each kind of its API group is expected to list a new one too. */
+    private static List<UpgradeFinding> unreadableKinds(Transition upgrade) {
+        var before = upgrade.before().state();
+        var after = upgrade.after().state();
+        var findings = new ArrayList<UpgradeFinding>();
+        for (var crd : after.ofKind(ObjectRef.CRD)) {
+            var group = Json.text(crd, "spec", "group");
+            var known =
+                    before.ofKind(ObjectRef.CRD).stream()
+                            .filter(each -> Json.text(each, "spec", "group").equals(group))
+                            .toList();
+            if (!known.isEmpty()
+                    && before.get(ObjectRef.of(crd)) == null
+                    && !ClusterState.isAssumed(crd)
+                    && known.stream().allMatch(each -> isListed(each, before))
+                    && !isListed(crd, after)) {
+                findings.add(
+                        UpgradeFinding.of(
+                                Verdict.FORBIDDEN,
+                                ObjectRef.of(crd),
+                                "No workload may list this new kind, unlike all earlier kinds of %s. An operator that watches it does not start.".formatted(group),
+                                "Add it to the operator's role."));
+            }
+        }
+        return findings;
+    }
+
+    private static boolean isListed(JsonNode crd, ClusterState state) {
+        return state.workloads().stream()
+                .filter(Workload::isReplicated)
+                .anyMatch(each ->
+                        Permissions.of(each, state.objects())
+                                .allows(
+                                        new Permissions.Permission(
+                                                each.ref().namespace(),
+                                                Json.text(crd, "spec", "group"),
+                                                Json.text(crd, "spec", "names", "plural"),
+                                                "list")));
     }
 
     private static boolean hasToken(Workload workload, ClusterState state) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Warns about rollouts that end in the rehearsal, but may not with real images or more nodes. */
+/** Reports rollouts that end in the rehearsal, but may not with real images or more nodes. */
 final class RiskRule {
 
     private RiskRule() {}
@@ -46,7 +46,7 @@ final class RiskRule {
                                                         "The rolling update starts a new Pod while the old one has the ReadWriteOnce claim %s. On another node, the volume cannot be attached."
                                                                 .formatted(claim.name())),
                                                 "Set maxSurge: 0 and maxUnavailable: 1, or use a"
-                                                        + " StatefulSet.")));
+                                                        + " StatefulSet.").warningIf(surges(old))));
             }
         }
         upgrade.assumptions()
@@ -91,11 +91,15 @@ final class RiskRule {
         return own.isMissingNode() ? Json.at(podSpec, "securityContext", name) : own;
     }
 
+    /** Returns whether an update starts a new Pod before it stops an old one. */
+    private static boolean surges(Workload workload) {
+        var rolling = Json.at(workload.object(), "spec", "strategy", "rollingUpdate");
+        return !rolling.isMissingNode() && !rolling.path("maxSurge").asString("").matches("0%?");
+    }
+
     private static List<ObjectRef> singleNodeClaims(
             Workload old, Workload next, ClusterState state) {
-        var rolling = Json.at(next.object(), "spec", "strategy", "rollingUpdate");
-        if (rolling.isMissingNode()
-                || Json.text(rolling, "maxSurge").matches("0%?")
+        if (!surges(next)
                 || Json.at(old.object(), "spec", "template")
                         .equals(Json.at(next.object(), "spec", "template"))) {
             return List.of();

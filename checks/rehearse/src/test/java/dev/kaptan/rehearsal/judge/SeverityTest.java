@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.Json;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,6 +229,46 @@ class SeverityTest extends WrittenHistory {
                 role("Role", "pods", "get, list"),
                 binding("Role", "reader", "default"));
         write(role("Role", "pods", verbs), binding("Role", role, account));
+
+        assertHeading(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lamps, lamps, forbidden CustomResourceDefinition/fans",
+        "lamps, 'lamps, fans',",
+        "pods, pods,"
+    })
+    void anOperatorThatListsAllItsKindsMustListANewOne(
+            String earlier, String later, @Nullable String expected) {
+        given(
+                deployment(""),
+                crdOf("lamps"),
+                role("ClusterRole", earlier, "list"),
+                binding("ClusterRole", "reader", "default"));
+        write(crdOf("fans"), role("ClusterRole", later, "list"));
+
+        assertHeading(expected);
+    }
+
+    private static ObjectNode crdOf(String plural) {
+        return object(
+                "apiextensions.k8s.io/v1",
+                ObjectRef.CRD,
+                plural,
+                "spec: {group: example.com, names: {plural: %s}}".formatted(plural));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, never-ready Deployment/web?", "0, 1, never-ready Deployment/web", "1, 0,"})
+    void aSurgeOntoAClaimOfOneNodeIsAWarningUnlessItIsNew(
+            int earlier, int later, @Nullable String expected) {
+        var old = database("db:1.0", "mountPath: /data");
+        var next = database("db:1.1", "mountPath: /data");
+        Json.ensureObject(old, "spec", "strategy", "rollingUpdate").put("maxSurge", earlier);
+        Json.ensureObject(next, "spec", "strategy", "rollingUpdate").put("maxSurge", later);
+        given(object("v1", "PersistentVolumeClaim", "data", "spec: {accessModes: [ReadWriteOnce]}"), old);
+        write(next);
 
         assertHeading(expected);
     }
