@@ -46,7 +46,7 @@ final class Syncer {
         var manifests =
                 version.manifests().stream()
                         .filter(each -> policy.method(each.object()) != SyncPolicy.Method.SKIP)
-                        .map(Syncer::named)
+                        .map(each -> each.named("hook"))
                         .toList();
         cluster.assumeKinds(manifests);
         var kept = cluster.index(version.manifests()).keySet();
@@ -90,16 +90,6 @@ final class Syncer {
         return new Installer.Result(
                 new Transition.Attempt(healthy && rejections.isEmpty(), rejections),
                 cluster.index(manifests));
-    }
-
-    private static Manifest named(Manifest manifest) {
-        return !manifest.name().isEmpty()
-                ? manifest
-                : manifest.with(object ->
-                        Json.ensureObject(object, "metadata")
-                                .put(
-                                        "name",
-                                        Json.text(object, "metadata", "generateName") + "hook"));
     }
 
     private List<Transition.Rejection> write(

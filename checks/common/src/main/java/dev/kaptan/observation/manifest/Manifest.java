@@ -45,6 +45,16 @@ public record Manifest(String source, ObjectNode object) {
         return new Manifest(source, copy);
     }
 
+    /** Returns a manifest with a name: if it has only a {@code generateName}, that and a suffix. */
+    public Manifest named(String suffix) {
+        return !name().isEmpty()
+                ? this
+                : with(copy ->
+                        Json.ensureObject(copy, "metadata")
+                                .put("name", Json.text(copy, "metadata", "generateName") + suffix)
+                                .remove("generateName"));
+    }
+
     /** Returns the manifest of the same object in a list, or null. */
     public @Nullable Manifest among(List<Manifest> others) {
         return others.stream()

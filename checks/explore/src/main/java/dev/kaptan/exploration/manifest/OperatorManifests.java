@@ -253,24 +253,12 @@ public record OperatorManifests(
                 manifests.stream()
                         .map(each ->
                                 inNamespace(
-                                        named(each),
+                                        each.named("sample"),
                                         !isNamespaced(each, crds)
                                                 ? ""
                                                 : each.namespace().isEmpty()
                                                         ? namespace
                                                         : each.namespace())));
-    }
-
-    /** The scenarios need to know the name. */
-    private static Manifest named(Manifest manifest) {
-        return !manifest.name().isEmpty()
-                ? manifest
-                : manifest.with(object ->
-                        Json.ensureObject(object, "metadata")
-                                .put(
-                                        "name",
-                                        Json.text(object, "metadata", "generateName") + "sample")
-                                .remove("generateName"));
     }
 
     static Manifest inNamespace(Manifest manifest, String namespace) {

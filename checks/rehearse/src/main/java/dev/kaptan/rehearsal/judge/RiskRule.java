@@ -94,7 +94,7 @@ final class RiskRule {
     /** Returns whether an update starts a new Pod before it stops an old one. */
     private static boolean surges(Workload workload) {
         var rolling = Json.at(workload.object(), "spec", "strategy", "rollingUpdate");
-        return !rolling.isMissingNode() && !rolling.path("maxSurge").asString("").matches("0%?");
+        return !rolling.isMissingNode() && !Json.text(rolling, "maxSurge").matches("0%?");
     }
 
     private static List<ObjectRef> singleNodeClaims(
