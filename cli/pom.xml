@@ -270,7 +270,7 @@
                   <directory>src/main/dist</directory>
                 </resource>
                 <resource>
-                  <directory>../cluster/standalone/src/main/resources/dev/kaptan/standalone/install</directory>
+                  <directory>../cluster/standalone/src/main/resources/dev/kaptan/standalone/supervisor/install</directory>
                   <includes>
                     <include>jvm.options</include>
                   </includes>

@@ -2,7 +2,7 @@ package dev.kaptan.nativeimage;
 
 import dev.kaptan.cli.envtest.EnvtestApiServer;
 import dev.kaptan.cli.envtest.EtcdStub;
-import dev.kaptan.standalone.install.CommandLineBuilder;
+import dev.kaptan.standalone.supervisor.install.CommandLineBuilder;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.kaptan.nativeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.install.CommandLineBuilder;
-import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.supervisor.install.CommandLineBuilder;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static dev.kaptan.testing.Polling.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.install.CommandLineBuilder;
+import dev.kaptan.standalone.supervisor.install.CommandLineBuilder;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.FreePort;
 

@@ -7,10 +7,10 @@ import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.BootService;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.process.ManifestsOptionHandler;
+import dev.kaptan.standalone.run.ManifestsOptionHandler;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.cluster.component.StartupException;
-import dev.kaptan.standalone.api.ApiClientFactory;
-import dev.kaptan.standalone.api.UiLoginLinkFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
+import dev.kaptan.standalone.run.UiLoginLinkFactory;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -2,8 +2,8 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

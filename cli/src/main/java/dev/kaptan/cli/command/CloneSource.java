@@ -3,16 +3,16 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.standalone.config.StoreTopology;
-import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectory;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.snapshot.NewClusterIdentity;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 import dev.kaptan.standalone.snapshot.SnapshotRestorer;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
 

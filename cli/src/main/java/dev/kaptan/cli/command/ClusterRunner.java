@@ -2,25 +2,25 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.network.route.PodNetworkMode;
-import dev.kaptan.standalone.api.UiLoginLinkFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.manifests.ManifestReconciler;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.manifests.ManifestReconciler;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.process.ClusterProcess;
-import dev.kaptan.standalone.process.ClusterReadiness;
-import dev.kaptan.standalone.process.LocalRegistry;
-import dev.kaptan.standalone.process.ManifestsOptionHandler;
-import dev.kaptan.standalone.process.NodeMetadataApplier;
-import dev.kaptan.standalone.process.PodNetworkModePublisher;
-import dev.kaptan.standalone.process.SurplusNodeRemover;
-import dev.kaptan.standalone.publish.PortPublisher;
+import dev.kaptan.standalone.ports.PortPublisher;
+import dev.kaptan.standalone.run.ClusterProcess;
+import dev.kaptan.standalone.run.ClusterReadiness;
+import dev.kaptan.standalone.run.LocalRegistry;
+import dev.kaptan.standalone.run.ManifestsOptionHandler;
+import dev.kaptan.standalone.run.NodeMetadataApplier;
+import dev.kaptan.standalone.run.PodNetworkModePublisher;
+import dev.kaptan.standalone.run.SurplusNodeRemover;
+import dev.kaptan.standalone.run.UiLoginLinkFactory;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

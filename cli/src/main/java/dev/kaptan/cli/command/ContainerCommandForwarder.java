@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.engine.ImageLoader;
+import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 
 import picocli.CommandLine.Model.ArgSpec;

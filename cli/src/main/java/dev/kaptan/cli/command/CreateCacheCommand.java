@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.standalone.install.CacheTrainer;
-import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.install.StartupCache;
+import dev.kaptan.standalone.supervisor.install.CacheTrainer;
+import dev.kaptan.standalone.supervisor.install.Installation;
+import dev.kaptan.standalone.supervisor.install.StartupCache;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -9,9 +9,9 @@ import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterLauncher;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterLauncher;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,12 +8,12 @@ import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
-import dev.kaptan.standalone.install.CacheTrainer;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterStopper;
-import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.run.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.snapshot.volumes.PodPauser;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterStopper;
 import dev.kaptan.standalone.supervisor.RootlessHost;
-import dev.kaptan.standalone.volumes.PodPauser;
+import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

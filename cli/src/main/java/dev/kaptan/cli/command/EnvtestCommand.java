@@ -4,8 +4,8 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.envtest.EnvtestAssets;
 import dev.kaptan.cli.envtest.VersionSelector;
 import dev.kaptan.helpers.text.ShellQuoting;
-import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.platform.UserDirectories;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import org.jspecify.annotations.Nullable;
 

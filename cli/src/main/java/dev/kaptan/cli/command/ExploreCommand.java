@@ -18,7 +18,7 @@ import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.MonotonicClock;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.platform.UserDirectories;
-import dev.kaptan.standalone.process.EmbeddedNode;
+import dev.kaptan.standalone.run.EmbeddedNode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,14 +5,14 @@ import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
-import dev.kaptan.standalone.container.NodeImageBuilder;
 import dev.kaptan.standalone.engine.ClusterImages;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.place.container.NodeImageBuilder;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

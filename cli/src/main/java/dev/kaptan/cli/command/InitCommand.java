@@ -7,10 +7,10 @@ import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterLauncher;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
-import dev.kaptan.standalone.lifecycle.ClusterState;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterLauncher;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
+import dev.kaptan.standalone.supervisor.ClusterState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

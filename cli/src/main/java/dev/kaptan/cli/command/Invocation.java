@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
 

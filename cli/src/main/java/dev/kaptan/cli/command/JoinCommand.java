@@ -18,15 +18,15 @@ import dev.kaptan.standalone.join.JoinedNodeConfig;
 import dev.kaptan.standalone.join.NodeJoiner;
 import dev.kaptan.standalone.join.TokenDiscovery;
 import dev.kaptan.standalone.join.VersionSkew;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterLauncher;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
-import dev.kaptan.standalone.members.MembershipRequestException;
-import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.NodeCredentials;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.process.ApiServerDiscovery;
+import dev.kaptan.standalone.run.ApiServerDiscovery;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.standalone.store.members.MembershipRequestException;
+import dev.kaptan.standalone.store.members.StoreMembershipClient;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterLauncher;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import dev.kaptan.cli.audit.AuditCommand;
 import dev.kaptan.cli.login.LoginCommand;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.service.NativeImage;
-import dev.kaptan.standalone.startup.InterruptNotice;
+import dev.kaptan.standalone.platform.InterruptNotice;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.kubeconfig.UserKubeconfig;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.datadir.UserKubeconfig;
 import dev.kaptan.standalone.platform.UserDirectories;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

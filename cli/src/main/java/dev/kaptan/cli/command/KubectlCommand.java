@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.ExternalPrograms;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,10 +2,10 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.standalone.container.ContainerCluster;
-import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.place.container.ContainerCluster;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import picocli.CommandLine.Command;
 

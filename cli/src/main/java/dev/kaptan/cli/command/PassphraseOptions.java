@@ -3,7 +3,7 @@ package dev.kaptan.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cluster.snapshot.ExportKey;
-import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import org.jspecify.annotations.Nullable;

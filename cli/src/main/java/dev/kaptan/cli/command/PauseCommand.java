@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.lifecycle.ClusterPauser;
+import dev.kaptan.standalone.supervisor.ClusterPauser;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

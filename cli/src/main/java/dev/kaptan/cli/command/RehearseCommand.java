@@ -9,9 +9,9 @@ import dev.kaptan.rehearsal.UpgradeRehearsal;
 import dev.kaptan.rehearsal.report.RehearsalRenderer;
 import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.ToolSettings;
-import dev.kaptan.standalone.install.CacheTrainer;
-import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.install.StartupCache;
+import dev.kaptan.standalone.supervisor.install.CacheTrainer;
+import dev.kaptan.standalone.supervisor.install.Installation;
+import dev.kaptan.standalone.supervisor.install.StartupCache;
 
 import org.jspecify.annotations.Nullable;
 

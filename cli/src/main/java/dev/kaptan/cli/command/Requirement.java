@@ -4,8 +4,8 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.datadir.ClusterConfig;
-import dev.kaptan.standalone.process.ClusterReadiness;
-import dev.kaptan.standalone.process.ClusterReadiness.NodeReport;
+import dev.kaptan.standalone.run.ClusterReadiness;
+import dev.kaptan.standalone.run.ClusterReadiness.NodeReport;
 
 import java.util.List;
 import java.util.function.Function;

@@ -8,20 +8,20 @@ import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
-import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
-import dev.kaptan.standalone.install.CacheTrainer;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterStopper;
-import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
-import dev.kaptan.standalone.process.LocalStoreMemberRemover;
+import dev.kaptan.standalone.place.container.ContainerCluster;
+import dev.kaptan.standalone.run.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.run.LocalStoreMemberRemover;
 import dev.kaptan.standalone.snapshot.BackupArchive;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterStopper;
 import dev.kaptan.standalone.supervisor.RootlessHost;
+import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 
 import org.jspecify.annotations.Nullable;
 

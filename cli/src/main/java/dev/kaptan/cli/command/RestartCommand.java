@@ -2,17 +2,17 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
-import dev.kaptan.standalone.container.ContainerCluster;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterLauncher;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
-import dev.kaptan.standalone.lifecycle.ClusterState;
-import dev.kaptan.standalone.lifecycle.ClusterStopper;
+import dev.kaptan.standalone.place.RestartPermit;
+import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.platform.BootService;
-import dev.kaptan.standalone.upgrade.RestartPermit;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterLauncher;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
+import dev.kaptan.standalone.supervisor.ClusterState;
+import dev.kaptan.standalone.supervisor.ClusterStopper;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -9,9 +9,9 @@ import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.engine.EngineSelector;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.platform.rootless.ClusterNamespaces;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.RootlessHost;
 
 import org.jspecify.annotations.Nullable;

@@ -10,9 +10,9 @@ import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
-import dev.kaptan.standalone.process.ContainerEngineStarter;
-import dev.kaptan.standalone.publish.PortPublisher;
-import dev.kaptan.standalone.startup.StopSignal;
+import dev.kaptan.standalone.platform.StopSignal;
+import dev.kaptan.standalone.ports.PortPublisher;
+import dev.kaptan.standalone.run.ContainerEngineStarter;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

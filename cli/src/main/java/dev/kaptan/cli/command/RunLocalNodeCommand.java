@@ -3,7 +3,6 @@ package dev.kaptan.cli.command;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.standalone.component.JoinedNodeAgent;
 import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.JoinedNodeSettings;
@@ -14,7 +13,8 @@ import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.ClusterPki;
-import dev.kaptan.standalone.startup.StopSignal;
+import dev.kaptan.standalone.platform.StopSignal;
+import dev.kaptan.standalone.run.component.JoinedNodeAgent;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -9,8 +9,8 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.process.ClusterProcess;
-import dev.kaptan.standalone.process.ExistingClusterCheck;
+import dev.kaptan.standalone.run.ClusterProcess;
+import dev.kaptan.standalone.run.ExistingClusterCheck;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import picocli.CommandLine.Command;

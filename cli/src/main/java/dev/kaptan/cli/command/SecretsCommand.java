@@ -8,13 +8,13 @@ import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.kms.KmsPluginPool;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.pki.SharedEncryptionKeys;
 import dev.kaptan.standalone.store.EncryptionKeyPublisher;
 import dev.kaptan.standalone.store.EtcdStoreFactory;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.standalone.store.members.StoreMembershipClient;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
 

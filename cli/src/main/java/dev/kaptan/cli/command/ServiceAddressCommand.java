@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 

@@ -4,8 +4,8 @@ import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.controller.ControllerApplication;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.scheduler.SchedulerApplication;
-import dev.kaptan.standalone.api.ApiClientFactory;
-import dev.kaptan.standalone.install.AotCache;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
+import dev.kaptan.standalone.supervisor.install.AotCache;
 import dev.kaptan.state.StateApplication;
 
 import org.jspecify.annotations.Nullable;

@@ -6,12 +6,12 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.snapshot.SnapshotExporter;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 import dev.kaptan.state.client.StoreClient;
 
 import org.jspecify.annotations.Nullable;

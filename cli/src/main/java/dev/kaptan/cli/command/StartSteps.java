@@ -1,16 +1,16 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.linux.Rootless;
-import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ServiceSettings;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.NodeScoped;
 import dev.kaptan.standalone.datadir.PortMapping;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
-import dev.kaptan.standalone.process.LocalRegistry;
+import dev.kaptan.standalone.run.LocalRegistry;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
-import dev.kaptan.standalone.lifecycle.ClusterLauncher;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.supervisor.ClusterLauncher;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;

@@ -2,9 +2,9 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
-import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
-import dev.kaptan.standalone.lifecycle.ClusterState;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterProcessRole;
+import dev.kaptan.standalone.supervisor.ClusterState;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreStatusReport;
 

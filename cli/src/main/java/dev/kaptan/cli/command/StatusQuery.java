@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.status.StatusReport;
-import dev.kaptan.standalone.control.ControlServer;
-import dev.kaptan.standalone.control.ControlSocket;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ControlServer;
+import dev.kaptan.standalone.supervisor.ControlSocket;
 
 import java.io.IOException;
 import java.time.Duration;

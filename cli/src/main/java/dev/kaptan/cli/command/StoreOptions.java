@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.store.EtcdctlEndpointParser;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.standalone.api.UiLoginLinkFactory;
+import dev.kaptan.standalone.run.UiLoginLinkFactory;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

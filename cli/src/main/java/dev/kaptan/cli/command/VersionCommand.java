@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import picocli.CommandLine.Command;
 

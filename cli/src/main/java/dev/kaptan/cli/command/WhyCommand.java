@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 

@@ -10,14 +10,14 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
-import dev.kaptan.standalone.install.AotCache;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.platform.UserDirectories;
 import dev.kaptan.standalone.platform.rootless.ClusterNamespaces;
 import dev.kaptan.standalone.platform.rootless.Uplink;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.install.AotCache;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

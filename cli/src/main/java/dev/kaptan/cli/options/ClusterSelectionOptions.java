@@ -1,8 +1,8 @@
 package dev.kaptan.cli.options;
 
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
-import dev.kaptan.standalone.install.Installation;
-import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.kaptan.cli.status;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -4,15 +4,15 @@ import dev.kaptan.cli.command.RunClusterCommand;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.service.Cleanups;
-import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.control.ControlSocket;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.process.ClusterProcess;
+import dev.kaptan.standalone.run.ClusterProcess;
+import dev.kaptan.standalone.supervisor.ControlSocket;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;

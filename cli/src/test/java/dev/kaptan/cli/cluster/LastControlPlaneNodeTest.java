@@ -12,7 +12,7 @@ import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
-import dev.kaptan.standalone.process.LocalStoreMemberRemover;
+import dev.kaptan.standalone.run.LocalStoreMemberRemover;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.StoreSnapshot;

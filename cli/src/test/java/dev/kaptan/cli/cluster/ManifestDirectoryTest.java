@@ -3,8 +3,8 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.standalone.manifests.ManifestReconciler;
-import dev.kaptan.standalone.process.ManifestsOptionHandler;
+import dev.kaptan.standalone.config.manifests.ManifestReconciler;
+import dev.kaptan.standalone.run.ManifestsOptionHandler;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

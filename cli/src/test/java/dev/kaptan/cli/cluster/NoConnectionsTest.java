@@ -2,12 +2,12 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.api.ApiServerLivenessCheck;
-import dev.kaptan.standalone.api.UiLoginLinkFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
-import dev.kaptan.standalone.process.ClusterProcess;
+import dev.kaptan.standalone.run.ApiServerLivenessCheck;
+import dev.kaptan.standalone.run.ClusterProcess;
+import dev.kaptan.standalone.run.UiLoginLinkFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

@@ -9,13 +9,13 @@ import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.scheduler.SchedulerApplication;
 import dev.kaptan.service.Cleanups;
-import dev.kaptan.standalone.api.ApiClientFactory;
-import dev.kaptan.standalone.component.StandaloneCluster;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.config.ServiceSettings;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.run.component.StandaloneCluster;
 import dev.kaptan.standalone.store.StoreComponent;
 
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -11,7 +11,7 @@ import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.join.ControlPlaneJoinData;
 import dev.kaptan.standalone.pki.ControlPlaneKeys;
-import dev.kaptan.standalone.process.ControlPlaneExpansionCheck;
+import dev.kaptan.standalone.run.ControlPlaneExpansionCheck;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;

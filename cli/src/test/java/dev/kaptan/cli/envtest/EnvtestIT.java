@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.it.LaunchedCluster;
-import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.platform.ExternalPrograms;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;

@@ -3,7 +3,7 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.testing.ExternalCommand;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kaptan.cli.cluster.TestCluster;
-import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

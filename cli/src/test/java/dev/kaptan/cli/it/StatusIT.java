@@ -2,9 +2,9 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.supervisor.ControlSocket;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

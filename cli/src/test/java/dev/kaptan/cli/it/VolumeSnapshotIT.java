@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.probe.PauseLease;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.lifecycle.PodContainers;
+import dev.kaptan.standalone.supervisor.PodContainers;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

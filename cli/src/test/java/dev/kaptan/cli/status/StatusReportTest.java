@@ -2,7 +2,7 @@ package dev.kaptan.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.process.ClusterReadiness.NodeReport;
+import dev.kaptan.standalone.run.ClusterReadiness.NodeReport;
 import dev.kaptan.standalone.supervisor.RestartHistory;
 
 import org.junit.jupiter.api.Test;

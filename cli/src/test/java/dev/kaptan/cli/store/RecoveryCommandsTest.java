@@ -14,7 +14,7 @@ import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
-import dev.kaptan.standalone.process.ExistingClusterCheck;
+import dev.kaptan.standalone.run.ExistingClusterCheck;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 import dev.kaptan.standalone.snapshot.SnapshotWriter;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;

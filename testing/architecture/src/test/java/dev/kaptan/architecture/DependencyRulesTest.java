@@ -42,7 +42,7 @@ class DependencyRulesTest {
         "dev.kaptan.gateway.etcd..",
         "dev.kaptan.etcd..",
         "dev.kaptan.robustness..",
-        "dev.kaptan.standalone.members..",
+        "dev.kaptan.standalone.store.members..",
         "dev.kaptan.benchmarks.."
     };
 

@@ -10,7 +10,7 @@ import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
-import dev.kaptan.standalone.volumes.VolumeData;
+import dev.kaptan.standalone.snapshot.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
 
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;

@@ -18,9 +18,9 @@ import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import org.jspecify.annotations.Nullable;
 

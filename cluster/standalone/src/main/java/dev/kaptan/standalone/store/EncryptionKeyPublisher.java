@@ -1,9 +1,9 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.standalone.members.StoreMembershipClient.Member;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.pki.SharedEncryptionKeys;
+import dev.kaptan.standalone.store.members.StoreMembershipClient.Member;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.members.MembershipRequestException;
-import dev.kaptan.standalone.members.StoreMembershipClient;
-import dev.kaptan.standalone.members.StoreMembershipClient.Member;
+import dev.kaptan.standalone.store.members.MembershipRequestException;
+import dev.kaptan.standalone.store.members.StoreMembershipClient;
+import dev.kaptan.standalone.store.members.StoreMembershipClient.Member;
 import dev.kaptan.state.log.LogStatus;
 
 import org.jspecify.annotations.Nullable;

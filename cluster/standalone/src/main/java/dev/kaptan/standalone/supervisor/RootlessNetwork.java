@@ -8,10 +8,9 @@ import dev.kaptan.linux.SocketTable;
 import dev.kaptan.linux.SocketTable.Listener;
 import dev.kaptan.runtime.host.RootlessFiles;
 import dev.kaptan.service.http.ConnectionBudget;
-import dev.kaptan.standalone.control.ControlServer;
+import dev.kaptan.standalone.platform.relay.HostPortImporter;
+import dev.kaptan.standalone.platform.relay.PortRelay;
 import dev.kaptan.standalone.platform.rootless.Uplink;
-import dev.kaptan.standalone.relay.HostPortImporter;
-import dev.kaptan.standalone.relay.PortRelay;
 
 import java.io.Closeable;
 import java.io.IOException;

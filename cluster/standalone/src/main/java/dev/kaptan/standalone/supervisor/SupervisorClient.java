@@ -1,6 +1,5 @@
 package dev.kaptan.standalone.supervisor;
 
-import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import org.jspecify.annotations.Nullable;

@@ -3,16 +3,14 @@ package dev.kaptan.standalone.supervisor;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.FileErrors;
-import dev.kaptan.standalone.control.ControlServer;
-import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.MemorySize;
-import dev.kaptan.standalone.install.Installation;
 import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.supervisor.install.Installation;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

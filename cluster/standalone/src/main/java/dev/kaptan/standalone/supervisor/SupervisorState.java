@@ -1,7 +1,5 @@
 package dev.kaptan.standalone.supervisor;
 
-import dev.kaptan.standalone.control.ControlServer;
-
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.host.CidrClaims;
-import dev.kaptan.standalone.control.ControlServer;
-import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.supervisor.ControlServer;
+import dev.kaptan.standalone.supervisor.ControlSocket;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,7 +3,7 @@ package dev.kaptan.standalone.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.testing.SharedRsaKeys;
 
 import io.fabric8.kubernetes.client.internal.SSLUtils;

@@ -10,8 +10,8 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.members.StoreMembershipClient.Member;
 import dev.kaptan.standalone.pki.SharedEncryptionKeys;
+import dev.kaptan.standalone.store.members.StoreMembershipClient.Member;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

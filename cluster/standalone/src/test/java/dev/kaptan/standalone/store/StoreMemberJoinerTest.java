@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.store.members.StoreMembershipClient;
 import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.Tag;

@@ -2,8 +2,6 @@ package dev.kaptan.standalone.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.control.ControlServer;
-import dev.kaptan.standalone.control.ControlSocket;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;

@@ -1,8 +1,0 @@
-/**
- * The backend of {@code kaptan up}: the store, the HTTPS gateway and the node agents as components
- * of one cluster.
- */
-@NullMarked
-package dev.kaptan.standalone.component;
-
-import org.jspecify.annotations.NullMarked;

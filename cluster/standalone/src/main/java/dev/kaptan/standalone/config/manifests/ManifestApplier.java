@@ -1,0 +1,255 @@
+package dev.kaptan.standalone.config.manifests;
+
+import dev.kaptan.client.manifest.ManifestException;
+import dev.kaptan.client.manifest.ManifestObject;
+import dev.kaptan.client.manifest.ManifestParser;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.ObjectIsolation;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.charset.MalformedInputException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Applies the files of a manifest directory in one pass. An error in one object or file does not
+ * block the others.
+ */
+final class ManifestApplier {
+
+    static final String FIELD_MANAGER = "kaptan-manifests";
+
+    /**
+     * The annotation that records an object's source file. It also guarantees that every applied
+     * object has a managedFields entry.
+     */
+    private static final String FILE_ANNOTATION = "kaptan.dev/manifest";
+
+    private final KubernetesClient client;
+    private final ManifestDirectory manifestDirectory;
+    private final Map<AppliedObjectRef, ManifestObject> desired = new LinkedHashMap<>();
+
+    /** Maps each object to the file that defines it, to detect duplicates. */
+    private final Map<String, String> fileByObject = new HashMap<>();
+
+    private final Map<String, List<String>> problems = new TreeMap<>();
+    private final Set<String> unreadable = new LinkedHashSet<>();
+
+    /** Reports an unexpected failure, such as the client's for a malformed object, on its file. */
+    private final ObjectIsolation<String> isolation =
+            new ObjectIsolation<>(
+                    file -> file, (file, cause) -> problem(file, file + ": " + cause));
+
+    private ManifestApplier(KubernetesClient client, ManifestDirectory manifestDirectory) {
+        this.client = client;
+        this.manifestDirectory = manifestDirectory;
+    }
+
+    /**
+     * The result of applying the manifests.
+     *
+     * @param objects the number of objects in the files
+     * @param problems the errors by file, each prefixed with file and line
+     */
+    record Result(int objects, Map<String, List<String>> problems) {}
+
+    /**
+     * Applies the objects of the changed files, and prunes objects that are no longer in any file.
+     *
+     * @param node as in {@link ManifestInventory}
+     * @param files all manifest files
+     * @param changed the files to apply
+     * @throws KubernetesClientException if the API server does not respond
+     */
+    static Result of(
+            KubernetesClient client,
+            ManifestDirectory manifestDirectory,
+            @Nullable String node,
+            Collection<String> files,
+            Collection<String> changed) {
+        var manifestApplier = new ManifestApplier(client, manifestDirectory);
+        files.forEach(file -> {
+            if (!manifestApplier.isolation.run(file, () -> manifestApplier.read(file))) {
+                manifestApplier.unreadable.add(file);
+            }
+        });
+        manifestApplier.run(new ManifestInventory(client, node), changed);
+        return new Result(manifestApplier.desired.size(), manifestApplier.problems);
+    }
+
+    private void read(String file) {
+        try {
+            for (var object : ManifestParser.parse(file, manifestDirectory.text(file))) {
+                var applied = AppliedObjectRef.of(object.object(), file);
+                var first = fileByObject.putIfAbsent(applied.identity(), file);
+                if (first == null) {
+                    desired.put(applied, object);
+                } else {
+                    var twice =
+                            "%s %s is already defined in %s, which takes precedence"
+                                    .formatted(applied.kind(), applied.name(), first);
+                    problem(file, object.invalidField("metadata.name", twice).getMessage());
+                }
+            }
+        } catch (MalformedInputException e) {
+            unreadable.add(file);
+            problem(file, file + ": is not UTF-8 text");
+        } catch (ManifestException | IOException e) {
+            unreadable.add(file);
+            problem(
+                    file,
+                    e instanceof IOException
+                            ? file + ": " + FileErrors.message(e)
+                            : e.getMessage());
+        }
+    }
+
+    private void problem(String file, @Nullable String message) {
+        problems.computeIfAbsent(file, each -> new ArrayList<>()).add(String.valueOf(message));
+    }
+
+    /**
+     * Applies and prunes objects. Records them in the inventory first, so that they can still be
+     * pruned after a crash.
+     */
+    private void run(ManifestInventory inventory, Collection<String> changed) {
+        var lists = inventory.read();
+        var before = lists.own();
+        var wanted = new ArrayList<>(desired.keySet());
+        wanted.addAll(lists.others());
+        var obsolete = AppliedObjectRef.obsolete(before, wanted, unreadable);
+        var all = new LinkedHashSet<>(before);
+        if (all.addAll(desired.keySet())) {
+            inventory.write(all);
+        }
+        var pending = new LinkedHashMap<>(desired);
+        pending.keySet().removeIf(object -> !changed.contains(object.file()));
+        applyAll(pending);
+        var after = new LinkedHashSet<>(desired.keySet());
+        obsolete.stream()
+                .filter(each ->
+                        !Boolean.TRUE.equals(isolation.call(each.file(), () -> delete(each))))
+                .forEach(after::add);
+        before.stream().filter(each -> unreadable.contains(each.file())).forEach(after::add);
+        if (!after.equals(all)) {
+            inventory.write(after);
+        }
+    }
+
+    /**
+     * Applies the objects and retries failures, because an object may depend on a later one, such
+     * as its namespace.
+     */
+    private void applyAll(Map<AppliedObjectRef, ManifestObject> pending) {
+        var failures = new LinkedHashMap<AppliedObjectRef, String>();
+        int left;
+        do {
+            left = pending.size();
+            failures.clear();
+            pending.entrySet()
+                    .removeIf(entry -> {
+                        try {
+                            apply(entry.getValue(), entry.getKey().file());
+                            return true;
+                        } catch (ManifestException e) {
+                            failures.put(entry.getKey(), String.valueOf(e.getMessage()));
+                            return false;
+                        } catch (RuntimeException e) {
+                            // The client throws these for an unexpected object.
+                            failures.put(entry.getKey(), entry.getKey().file() + ": " + e);
+                            return false;
+                        }
+                    });
+        } while (!pending.isEmpty() && pending.size() < left);
+        failures.forEach((object, message) -> problem(object.file(), message));
+    }
+
+    private void apply(ManifestObject manifest, String file) {
+        var object = manifest.object();
+        if (object.getMetadata().getName() == null) {
+            throw manifest.invalidField(
+                    "metadata",
+                    "an object in a manifest directory must have a name, so that it can be"
+                            + " tracked");
+        }
+        object.setMetadata(
+                new ObjectMetaBuilder(object.getMetadata())
+                        .addToAnnotations(FILE_ANNOTATION, file)
+                        .build());
+        manifest.apply(client, AppliedObjectRef.namespace(object), FIELD_MANAGER);
+    }
+
+    /**
+     * Returns a client for the object, or null if its kind is no longer served because the CRD was
+     * deleted.
+     */
+    private @Nullable Resource<GenericKubernetesResource> find(AppliedObjectRef applied) {
+        var version = applied.apiVersion();
+        var served = client.getApiResources(version);
+        var kind =
+                served == null
+                        ? null
+                        : served.getResources().stream()
+                                .filter(each -> each.getKind().equals(applied.kind()))
+                                .filter(each -> !each.getName().contains("/"))
+                                .findFirst()
+                                .orElse(null);
+        if (kind == null) {
+            return null;
+        }
+        var all =
+                client.genericKubernetesResources(
+                        ResourceDefinitionContext.fromApiResource(version, kind));
+        return Boolean.TRUE.equals(kind.getNamespaced())
+                ? all.inNamespace(applied.namespace()).withName(applied.name())
+                : all.withName(applied.name());
+    }
+
+    /**
+     * Deletes the object, unless a user has replaced it with their own.
+     *
+     * @return false if the server rejects the deletion
+     */
+    private boolean delete(AppliedObjectRef applied) {
+        try {
+            var target = find(applied);
+            var now = target == null ? null : target.get();
+            boolean ours =
+                    now != null
+                            && now.getMetadata().getManagedFields().stream()
+                                    .anyMatch(each -> FIELD_MANAGER.equals(each.getManager()));
+            if (target != null && ours) {
+                target.withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
+            }
+            return true;
+        } catch (KubernetesClientException rejection) {
+            problem(
+                    applied.file(),
+                    "%s: failed to delete %s %s: %s"
+                            .formatted(
+                                    applied.file(),
+                                    applied.kind(),
+                                    applied.name(),
+                                    FailureMessage.of(rejection)));
+            return false;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kaptan.standalone.config.manifests;
+
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * The list of objects applied from manifests. It is stored in the cluster, so that it stays
+ * consistent with the objects when an older snapshot is loaded.
+ *
+ * @param node the name of a joined control plane node, which has its own directory and so its own
+ *     list; null on the cluster's first host
+ */
+record ManifestInventory(KubernetesClient client, @Nullable String node) {
+
+    static final String NAMESPACE = "kube-system";
+    static final String NAME = "kaptan-manifests";
+    private static final String OBJECTS = "objects";
+
+    /** The objects of this host, and those of the other control plane nodes. */
+    record Lists(List<AppliedObjectRef> own, List<AppliedObjectRef> others) {}
+
+    Lists read() {
+        var map = client.configMaps().inNamespace(NAMESPACE).withName(NAME).get();
+        var data =
+                map == null || map.getData() == null
+                        ? new HashMap<String, String>()
+                        : new HashMap<>(map.getData());
+        var own = data.remove(OBJECTS + suffix());
+        return new Lists(parse(own == null ? "" : own), parse(String.join("\n", data.values())));
+    }
+
+    private static List<AppliedObjectRef> parse(String text) {
+        return text.lines().map(AppliedObjectRef::parse).filter(Objects::nonNull).toList();
+    }
+
+    /** Gives each host its own key and field manager, so that it cannot remove another's list. */
+    private String suffix() {
+        return node == null ? "" : "." + node;
+    }
+
+    void write(Collection<AppliedObjectRef> objects) {
+        var lines = objects.stream().map(AppliedObjectRef::line).collect(Collectors.joining("\n"));
+        client.resource(
+                        new ConfigMapBuilder()
+                                .withNewMetadata()
+                                .withNamespace(NAMESPACE)
+                                .withName(NAME)
+                                .endMetadata()
+                                .addToData(OBJECTS + suffix(), lines)
+                                .build())
+                .fieldManager(ManifestApplier.FIELD_MANAGER + suffix())
+                .forceConflicts()
+                .serverSideApply();
+    }
+}

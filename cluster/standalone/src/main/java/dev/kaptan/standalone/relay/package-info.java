@@ -1,8 +1,0 @@
-/**
- * Gives a joined node one local address for the API that fails over between the cluster's API
- * servers. It forwards TCP bytes without inspecting them.
- */
-@NullMarked
-package dev.kaptan.standalone.relay;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package dev.kaptan.standalone.run;
+
+import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.pki.ClusterRootKeys;
+
+import java.io.IOException;
+import java.nio.file.Files;
+
+/**
+ * Refuses to start a cluster that has lost a part of its data directory, because the start would
+ * silently create an empty replacement.
+ */
+public record ExistingClusterCheck(DataDirectoryLayout layout) {
+
+    /** Records that the built-in store has started, so that its absence is an error from now on. */
+    void recordStoreCreated() throws IOException {
+        if (!Files.exists(layout.storeCreated())) {
+            DurableFiles.write(layout.storeCreated(), "");
+        }
+    }
+
+    /** Call this before anything writes the metadata. */
+    public void requireKeysAndMetadata() throws IOException {
+        if (!layout.hasStore()) {
+            return;
+        }
+        new ClusterRootKeys(layout.directory()).requireComplete();
+        if (Files.exists(layout.storeCreated()) && layout.metadata().toFile().length() == 0) {
+            throw new IOException(
+                    ("the cluster exists, but %s is missing: restore it from a copy, or rebuild it"
+                                    + " with kaptan backup FILE --member-dir %s and kaptan restore"
+                                    + " FILE --force")
+                            .formatted(layout.metadata(), layout.directory().resolve("state")));
+        }
+    }
+
+    /** Checks that a built-in store that has existed is still there. */
+    public void requireStore() throws IOException {
+        if (Files.exists(layout.storeCreated()) && !layout.hasStore()) {
+            throw new IOException(
+                    "the cluster exists, but its store %s is missing or empty: %s"
+                            .formatted(
+                                    layout.directory().resolve("state"),
+                                    Files.exists(layout.controlPlane())
+                                            ? "run kaptan reset --force and join the other control"
+                                                    + " plane nodes again, or restore a backup"
+                                            : "run kaptan snapshot load NAME or kaptan restore"
+                                                    + " FILE, or kaptan reset to start over"));
+        }
+    }
+}

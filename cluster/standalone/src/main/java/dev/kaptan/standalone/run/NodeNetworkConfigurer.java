@@ -1,0 +1,94 @@
+package dev.kaptan.standalone.run;
+
+import dev.kaptan.agent.host.HostNetworkRulesCleaner;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.network.route.PodRouteController;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.embedded.NodeNetwork;
+import dev.kaptan.runtime.host.HostNetworks;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.supervisor.StartupProgressReporter;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Creates or removes the {@link NodeNetwork}, as the options of a starting cluster require. */
+final class NodeNetworkConfigurer {
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private NodeNetworkConfigurer() {}
+
+    /**
+     * Runs before the engine starts. Stops the Pods of each node that changes its network stack.
+     */
+    static void prepare(ClusterOptions options) throws IOException, InterruptedException {
+        if (!(options.engine() instanceof NodeEngine.Embedded engine)
+                || options.allowsSeparateNodes() == (options.nodeNetwork().range() != null)) {
+            return;
+        }
+        var data = options.dataDirectory();
+        if (options.allowsSeparateNodes() && engine.mayBeRunning() && isUnchanged(options)) {
+            new StartupProgressReporter(data)
+                    .report(
+                            "The nodes keep sharing the host's network, so that their Pods keep"
+                                    + " running: kaptan down and up give each its own");
+            return;
+        }
+        if (engine.mayBeRunning()) {
+            for (var node : options.nodeNames().subList(1, options.nodes())) {
+                new StoppedNodeCleaner(data, node).stopPods(engine, GRACE);
+            }
+        } else {
+            EmbeddedEngine.shutDown(engine.directory());
+        }
+        if (options.allowsSeparateNodes()) {
+            var services = options.services();
+            options.nodeNetwork()
+                    .claim(
+                            HostNetworks.read()
+                                    .forFamily(services.family())
+                                    .reserving(
+                                            List.of(
+                                                    engine.podRange(),
+                                                    services.services(),
+                                                    services.loadBalancerRange())));
+            return;
+        }
+        var host = HostNetworkRulesCleaner.localHost(EngineSelector.tools(data));
+        for (var pods :
+                IpPrefix.parseOnePerFamily(
+                        options.services().family().podRanges(engine.podRange()))) {
+            try {
+                PodRouteController.remove(host, ClusterOptions.ruleTable(data), pods.toString());
+            } catch (IOException withoutNft) {
+                // The host then has no rules either.
+            }
+        }
+        options.nodeNetwork().remove();
+    }
+
+    /**
+     * Returns whether the previous start also had several nodes and no advertise address. If they
+     * shared a network stack, an earlier version started them, and an upgrade must stop no Pod.
+     */
+    private static boolean isUnchanged(ClusterOptions options) throws IOException {
+        var data = options.dataDirectory();
+        return new DataDirectoryLayout(data).nodes() > 1
+                && !new ConfigFile(data).read().isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS);
+    }
+
+    /** Runs once missing network tools have been downloaded. */
+    static void start(ClusterOptions options) throws IOException {
+        if (options.hasSeparateNodes()) {
+            options.nodeNetwork()
+                    .start(options.nodeNames(), IpPrefix.parseOnePerFamily(options.nodeRanges()));
+        }
+    }
+}

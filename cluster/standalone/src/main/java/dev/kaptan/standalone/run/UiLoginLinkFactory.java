@@ -1,0 +1,56 @@
+package dev.kaptan.standalone.run;
+
+import dev.kaptan.standalone.datadir.ApiClientFactory;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Creates one-time login links to the web UI. */
+public final class UiLoginLinkFactory {
+
+    private UiLoginLinkFactory() {}
+
+    /**
+     * Creates a link for the user of a kubeconfig with a client certificate.
+     *
+     * @throws KubernetesClientException if the API server does not issue a login code
+     */
+    public static String create(Path kubeconfig) {
+        try (var client = ApiClientFactory.client(kubeconfig)) {
+            return create(client);
+        }
+    }
+
+    private static String create(KubernetesClient client) {
+        return create(client, client.getMasterUrl().toString());
+    }
+
+    /**
+     * Creates a link for the user of a client.
+     *
+     * @param server the URL at which a browser reaches the API server, with a trailing slash
+     */
+    public static String create(KubernetesClient client, String server) {
+        // Put the code in the URL fragment, which browsers do not send, so that it is never
+        // logged.
+        return server + "ui/#code=" + code(client);
+    }
+
+    private static String code(KubernetesClient client) {
+        var response = client.raw("/ui/codes", "POST", Map.of());
+        var fields = client.getKubernetesSerialization().unmarshal(response, Map.class);
+        return String.valueOf(fields.get("code"));
+    }
+
+    /** Returns the login link as a line of startup output, or an empty string on failure. */
+    public static String describe(KubernetesClient client) {
+        try {
+            return "Open the web UI with this one-time login link: %s%n".formatted(create(client));
+        } catch (KubernetesClientException e) {
+            return "";
+        }
+    }
+}
