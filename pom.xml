@@ -31,8 +31,8 @@
   <modules>
     <module>testing/build</module>
     <module>testing/support</module>
-    <module>libraries/helpers</module>
-    <module>libraries/support</module>
+    <module>libraries/component-helpers</module>
+    <module>libraries/component-base</module>
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
     <module>libraries/plugin-api</module>
@@ -226,12 +226,12 @@
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>kaptan-helpers</artifactId>
+        <artifactId>kaptan-component-helpers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>kaptan-support</artifactId>
+        <artifactId>kaptan-component-base</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

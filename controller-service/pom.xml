@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-support</artifactId>
+      <artifactId>kaptan-component-base</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

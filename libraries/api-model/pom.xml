@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-helpers</artifactId>
+      <artifactId>kaptan-component-helpers</artifactId>
     </dependency>
     <!-- Build-time only: its classes run while this module is built and are not shipped. -->
     <dependency>

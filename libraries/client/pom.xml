@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-support</artifactId>
+      <artifactId>kaptan-component-base</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-helpers</artifactId>
+      <artifactId>kaptan-component-helpers</artifactId>
     </dependency>
   </dependencies>
 </project>

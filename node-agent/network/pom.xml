@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-support</artifactId>
+      <artifactId>kaptan-component-base</artifactId>
     </dependency>
     <!-- The Ingress and Gateway proxy (ADR 71). -->
     <dependency>

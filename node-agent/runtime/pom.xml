@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-support</artifactId>
+      <artifactId>kaptan-component-base</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -42,7 +42,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-helpers</artifactId>
+      <artifactId>kaptan-component-helpers</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-support</artifactId>
+      <artifactId>kaptan-component-base</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

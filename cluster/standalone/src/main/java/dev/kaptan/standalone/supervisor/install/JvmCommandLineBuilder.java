@@ -26,8 +26,8 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
                     "kaptan-container-runtime",
                     "kaptan-cluster",
                     "kaptan-api-model",
-                    "kaptan-helpers",
-                    "kaptan-support",
+                    "kaptan-component-helpers",
+                    "kaptan-component-base",
                     "snakeyaml-engine-");
 
     /** A suite ends before the optimizing compiler, or compiling ahead of need, would pay off. */

@@ -9,8 +9,8 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>kaptan-support</artifactId>
-  <name>Kaptan :: support</name>
+  <artifactId>kaptan-component-base</artifactId>
+  <name>Kaptan :: component-base</name>
   <description>Utilities shared by all services: concurrency, HTTP servers, memory, metrics and tracing</description>
 
   <properties>
@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-helpers</artifactId>
+      <artifactId>kaptan-component-helpers</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

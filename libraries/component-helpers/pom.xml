@@ -9,8 +9,8 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>kaptan-helpers</artifactId>
-  <name>Kaptan :: helpers</name>
+  <artifactId>kaptan-component-helpers</artifactId>
+  <name>Kaptan :: component-helpers</name>
   <description>Kubernetes rules and value types that several services share, with no dependencies</description>
 
   <properties>
