@@ -40,10 +40,10 @@
     <module>libraries/bom</module>
     <module>libraries/cel</module>
     <module>libraries/protocols/etcd</module>
-    <module>libraries/protocols/cri</module>
-    <module>libraries/protocols/csi</module>
+    <module>libraries/protocols/node</module>
     <module>api-gateway/engine</module>
     <module>api-gateway/http</module>
+    <module>api-gateway/kms</module>
     <module>libraries/client</module>
     <module>state-service/app</module>
     <module>state-service/postgresql</module>
@@ -221,7 +221,7 @@
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>
-        <artifactId>kaptan-cri-api</artifactId>
+        <artifactId>kaptan-node-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -378,6 +378,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-kms-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

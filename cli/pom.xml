@@ -184,7 +184,7 @@
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-csi-api</artifactId>
+          <artifactId>kaptan-node-api</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

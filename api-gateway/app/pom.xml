@@ -62,10 +62,9 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
-    <!-- KMS plug-ins. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-cri-api</artifactId>
+      <artifactId>kaptan-kms-api</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

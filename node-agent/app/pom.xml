@@ -43,8 +43,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-csi-api</artifactId>
-      <version>${project.version}</version>
+      <artifactId>kaptan-node-api</artifactId>
     </dependency>
   </dependencies>
 
@@ -70,7 +69,7 @@
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-csi-api</artifactId>
+          <artifactId>kaptan-node-api</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

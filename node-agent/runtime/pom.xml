@@ -46,7 +46,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-cri-api</artifactId>
+      <artifactId>kaptan-node-api</artifactId>
     </dependency>
     <!-- Commands and models only: requests travel over the JDK's own unix-domain sockets (runtime.http). -->
     <dependency>

@@ -7,11 +7,11 @@
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>kaptan-cri-api</artifactId>
-  <name>Kaptan :: cri-api</name>
-  <description>Messages and stubs of the Container Runtime Interface and the KMS plug-in API, generated from our own .proto files</description>
+  <artifactId>kaptan-kms-api</artifactId>
+  <name>Kaptan :: kms-api</name>
+  <description>Messages and stubs of the KMS plug-in API, generated from our own .proto file</description>
 
   <dependencies>
     <dependency>

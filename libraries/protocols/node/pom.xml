@@ -9,9 +9,9 @@
     <version>0.1.0</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>kaptan-csi-api</artifactId>
-  <name>Kaptan :: csi-api</name>
-  <description>Messages and stubs of the Container Storage Interface, of dynamic resource allocation, of device plugins and of plug-in registration, generated from our own .proto files</description>
+  <artifactId>kaptan-node-api</artifactId>
+  <name>Kaptan :: node-api</name>
+  <description>Messages and stubs of the Container Runtime Interface, of the Container Storage Interface, of dynamic resource allocation, of device plugins and of plug-in registration, generated from our own .proto files</description>
 
   <dependencies>
     <dependency>
