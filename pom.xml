@@ -45,6 +45,8 @@
     <module>api-gateway/http</module>
     <module>api-gateway/kms</module>
     <module>libraries/client</module>
+    <module>libraries/client-boot</module>
+    <module>libraries/routing</module>
     <module>state-service/app</module>
     <module>state-service/postgresql</module>
     <module>state-service/tools</module>
@@ -383,6 +385,16 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-kms-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-routing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-client-boot</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

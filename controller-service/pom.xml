@@ -36,6 +36,14 @@
       <artifactId>kaptan-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-client-boot</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-routing</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>

@@ -30,6 +30,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-client-boot</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

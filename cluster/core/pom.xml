@@ -31,28 +31,18 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-faults</artifactId>
     </dependency>
-    <!-- The plain Java parts of the services, without Spring, gRPC and Docker. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.micrometer</groupId>
-          <artifactId>micrometer-registry-prometheus</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
+    <!-- The plain Java parts of the services, without Spring, gRPC and Docker. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-controller-service</artifactId>
       <exclusions>
         <exclusion>
           <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-client</artifactId>
+          <artifactId>kaptan-client-boot</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -62,7 +52,7 @@
       <exclusions>
         <exclusion>
           <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-client</artifactId>
+          <artifactId>kaptan-client-boot</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -31,7 +31,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-model</artifactId>
     </dependency>
-    <!-- Build-time only. The generator of accessors needs none of its dependencies. -->
+    <!-- Build-time only. The generator of accessors does not read the published model. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-model-generator</artifactId>
@@ -39,8 +39,12 @@
       <optional>true</optional>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>io.kubernetes</groupId>
+          <artifactId>client-java-api</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.kubernetes</groupId>
+          <artifactId>client-java-proto</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -53,30 +57,13 @@
       <artifactId>kubernetes-httpclient-jdk</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-jetty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
+      <artifactId>micrometer-core</artifactId>
     </dependency>
     <!-- Optional: only programs that export traces need these. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing-bridge-otel</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>
       <optional>true</optional>
     </dependency>
   </dependencies>

@@ -30,6 +30,10 @@
       <artifactId>kaptan-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-client-boot</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.jetty.websocket</groupId>
       <artifactId>jetty-websocket-jetty-server</artifactId>
     </dependency>

@@ -20,6 +20,14 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-routing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-linux</artifactId>
     </dependency>
     <dependency>
@@ -38,6 +46,11 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
+    </dependency>
+    <!-- Only its parser of certificates and keys. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
     </dependency>
     <!-- The default certificate and bcrypt. -->
     <dependency>

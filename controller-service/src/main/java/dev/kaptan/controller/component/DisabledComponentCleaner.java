@@ -1,7 +1,6 @@
 package dev.kaptan.controller.component;
 
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.gateway.GatewayController;
 import dev.kaptan.controller.ingress.IngressController;
@@ -10,6 +9,7 @@ import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
+import dev.kaptan.routing.gateway.GatewayServiceMetadata;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,11 +1,11 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.client.gateway.BackendTlsPolicies;
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.ResolvedBackendTlsPolicy;
-import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.ResolvedRouteRule;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.BackendTlsPolicies;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.ResolvedBackendTlsPolicy;
+import dev.kaptan.routing.gateway.ResolvedRoute;
+import dev.kaptan.routing.gateway.ResolvedRouteRule;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicyBuilder;

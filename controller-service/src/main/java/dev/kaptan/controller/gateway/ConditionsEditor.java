@@ -1,6 +1,6 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.client.gateway.GatewayProblem;
+import dev.kaptan.routing.gateway.GatewayProblem;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;

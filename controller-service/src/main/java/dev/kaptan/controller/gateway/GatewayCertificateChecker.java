@@ -4,8 +4,8 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
-import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.GatewayProblem;
 
 import io.fabric8.kubernetes.api.model.Secret;
 

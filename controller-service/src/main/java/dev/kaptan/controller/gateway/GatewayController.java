@@ -2,11 +2,6 @@ package dev.kaptan.controller.gateway;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.gateway.GatewayApiInformers;
-import dev.kaptan.client.gateway.GatewayProblem;
-import dev.kaptan.client.gateway.GatewayServiceMetadata;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
@@ -16,6 +11,11 @@ import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
+import dev.kaptan.routing.gateway.GatewayApiInformers;
+import dev.kaptan.routing.gateway.GatewayProblem;
+import dev.kaptan.routing.gateway.GatewayServiceMetadata;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedListener;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

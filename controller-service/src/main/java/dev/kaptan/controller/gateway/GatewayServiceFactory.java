@@ -1,10 +1,10 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.client.gateway.GatewayProblem;
-import dev.kaptan.client.gateway.GatewayServiceMetadata;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.routing.gateway.GatewayProblem;
+import dev.kaptan.routing.gateway.GatewayServiceMetadata;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.RouteKind;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;

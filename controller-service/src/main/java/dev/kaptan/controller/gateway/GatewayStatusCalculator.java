@@ -1,10 +1,10 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.client.gateway.GatewayProblem;
-import dev.kaptan.client.gateway.ListenerOwner;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.GatewayProblem;
+import dev.kaptan.routing.gateway.ListenerOwner;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedListener;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;

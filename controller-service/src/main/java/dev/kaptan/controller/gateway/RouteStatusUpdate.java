@@ -1,13 +1,13 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.client.gateway.GatewayProblem;
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.GatewayRoute;
-import dev.kaptan.client.gateway.ListenerOwner;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.RouteAttachment;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.GatewayProblem;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.GatewayRoute;
+import dev.kaptan.routing.gateway.ListenerOwner;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedRoute;
+import dev.kaptan.routing.gateway.RouteAttachment;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.ParentReference;

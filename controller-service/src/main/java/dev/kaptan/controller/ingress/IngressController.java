@@ -2,13 +2,13 @@ package dev.kaptan.controller.ingress;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
 import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
+import dev.kaptan.routing.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;

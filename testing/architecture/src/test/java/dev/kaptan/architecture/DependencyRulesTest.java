@@ -54,6 +54,7 @@ class DependencyRulesTest {
         "dev.kaptan.helpers..",
         "dev.kaptan.service..",
         "dev.kaptan.client..",
+        "dev.kaptan.routing..",
         "dev.kaptan.scheduler..",
         "dev.kaptan.controller..",
         "dev.kaptan.agent.simulated..",

@@ -1,12 +1,12 @@
 package dev.kaptan.standalone.ports;
 
-import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.GatewayServiceMetadata;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Records operations on Pods as spans. The API server writes each Pod's root span; both sides
  * derive its IDs from the Pod's UID.
  */
-final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
+public final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
 
     private static final int TRACE_ID_LENGTH = 32;
     private static final int SPAN_ID_LENGTH = 16;
@@ -22,7 +22,7 @@ final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
     /**
      * @param end flushes the remaining spans, waiting a few seconds at most
      */
-    SpanRecordingPodTracer(Tracer tracer, Runnable end) {
+    public SpanRecordingPodTracer(Tracer tracer, Runnable end) {
         this.tracer = tracer;
         this.end = end;
     }

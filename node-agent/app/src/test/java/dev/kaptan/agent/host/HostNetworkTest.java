@@ -9,7 +9,6 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.network.event.WarningEventReporter;
@@ -23,6 +22,7 @@ import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.ingress.IngressClasses;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Event;

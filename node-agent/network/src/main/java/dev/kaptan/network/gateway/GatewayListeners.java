@@ -2,7 +2,6 @@ package dev.kaptan.network.gateway;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.ServiceBackend;
@@ -12,6 +11,7 @@ import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.HostnameMatcher;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

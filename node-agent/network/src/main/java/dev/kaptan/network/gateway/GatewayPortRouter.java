@@ -1,16 +1,16 @@
 package dev.kaptan.network.gateway;
 
-import dev.kaptan.client.gateway.BackendTlsPolicies;
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.GatewayRoute;
-import dev.kaptan.client.gateway.HostnameMatcher;
-import dev.kaptan.client.gateway.ListenerOwner;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.RouteAttachment;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.routing.gateway.BackendTlsPolicies;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.GatewayRoute;
+import dev.kaptan.routing.gateway.HostnameMatcher;
+import dev.kaptan.routing.gateway.ListenerOwner;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedRoute;
+import dev.kaptan.routing.gateway.RouteAttachment;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

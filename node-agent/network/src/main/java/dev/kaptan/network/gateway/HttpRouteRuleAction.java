@@ -3,12 +3,6 @@ package dev.kaptan.network.gateway;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.gateway.BackendTlsPolicies;
-import dev.kaptan.client.gateway.GatewayProblem;
-import dev.kaptan.client.gateway.ResolvedBackend;
-import dev.kaptan.client.gateway.ResolvedBackendTlsPolicy;
-import dev.kaptan.client.gateway.ResolvedRouteRule;
-import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
@@ -19,6 +13,12 @@ import dev.kaptan.network.http.PathRule;
 import dev.kaptan.network.http.ProxyTimeouts;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.routing.gateway.BackendTlsPolicies;
+import dev.kaptan.routing.gateway.GatewayProblem;
+import dev.kaptan.routing.gateway.ResolvedBackend;
+import dev.kaptan.routing.gateway.ResolvedBackendTlsPolicy;
+import dev.kaptan.routing.gateway.ResolvedRouteRule;
+import dev.kaptan.routing.gateway.RouteKind;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPCORSFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRequestRedirectFilter;

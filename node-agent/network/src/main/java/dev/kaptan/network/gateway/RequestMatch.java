@@ -2,9 +2,9 @@ package dev.kaptan.network.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.gateway.GatewayRoute;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.PathRule;
+import dev.kaptan.routing.gateway.GatewayRoute;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPHeaderMatch;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPQueryParamMatch;

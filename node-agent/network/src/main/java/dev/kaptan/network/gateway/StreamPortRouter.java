@@ -1,14 +1,14 @@
 package dev.kaptan.network.gateway;
 
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.HostnameMatcher;
-import dev.kaptan.client.gateway.ResolvedBackend;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.ResolvedRouteRule;
-import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.network.http.StreamRouter;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.HostnameMatcher;
+import dev.kaptan.routing.gateway.ResolvedBackend;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedRoute;
+import dev.kaptan.routing.gateway.ResolvedRouteRule;
+import dev.kaptan.routing.gateway.RouteKind;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,13 +2,13 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
 import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 

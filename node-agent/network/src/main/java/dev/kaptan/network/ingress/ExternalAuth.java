@@ -2,9 +2,9 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.ingress.RequestHeaderRules.Header;
+import dev.kaptan.routing.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.netty.handler.codec.http.HttpHeaders;

@@ -1,9 +1,9 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.PathRule;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.ingress.IngressClasses;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,8 +1,8 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;

@@ -2,9 +2,9 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
+import dev.kaptan.routing.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;

@@ -1,11 +1,11 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.CorsPolicy;
 import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.ProxyTimeouts;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.ingress.IngressClasses;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;

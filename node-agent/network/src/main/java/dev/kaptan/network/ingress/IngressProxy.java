@@ -5,7 +5,6 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ReferencedObjects;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.network.event.WarningEventReporter;
@@ -22,6 +21,7 @@ import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ReconcileResult;
+import dev.kaptan.routing.ingress.IngressClasses;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.gateway.BackendTlsPolicies;
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.GatewayRoute;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.network.http.BackendEndpoint;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.routing.gateway.BackendTlsPolicies;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.GatewayRoute;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedRoute;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Service;

@@ -2,13 +2,13 @@ package dev.kaptan.network.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.gateway.BackendTlsPolicies;
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.GatewayRoute;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.routing.gateway.BackendTlsPolicies;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.GatewayRoute;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedRoute;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;

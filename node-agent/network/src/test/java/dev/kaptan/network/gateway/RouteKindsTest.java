@@ -4,12 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.gateway.BackendTlsPolicies;
-import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.GatewayRoute;
-import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
@@ -17,6 +11,12 @@ import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.routing.gateway.BackendTlsPolicies;
+import dev.kaptan.routing.gateway.GatewayReferenceResolver;
+import dev.kaptan.routing.gateway.GatewayRoute;
+import dev.kaptan.routing.gateway.ResolvedGateway;
+import dev.kaptan.routing.gateway.ResolvedRoute;
+import dev.kaptan.routing.gateway.RouteKind;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,13 +2,13 @@ package dev.kaptan.standalone.run.component;
 
 import dev.kaptan.agent.boot.AgentContext;
 import dev.kaptan.agent.boot.NodeAgent;
+import dev.kaptan.client.boot.PodTracers;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.RestClientMetrics;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
-import dev.kaptan.client.trace.PodTracers;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.service.Cleanups;

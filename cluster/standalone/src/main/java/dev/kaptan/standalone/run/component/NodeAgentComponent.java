@@ -4,7 +4,7 @@ import dev.kaptan.agent.boot.AgentContext;
 import dev.kaptan.agent.boot.NodeAgent;
 import dev.kaptan.agent.boot.network.SharedHostNetwork;
 import dev.kaptan.client.boot.LocalApiServer;
-import dev.kaptan.client.trace.PodTracers;
+import dev.kaptan.client.boot.PodTracers;
 import dev.kaptan.cluster.component.Component;
 import dev.kaptan.cluster.component.ComponentClients;
 import dev.kaptan.gateway.inprocess.InProcessGateway;

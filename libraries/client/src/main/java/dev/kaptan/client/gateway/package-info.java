@@ -1,9 +1,0 @@
-/**
- * Evaluates Gateways and their routes according to the Gateway API (gateway.networking.k8s.io/v1):
- * which routes a listener accepts, and why it rejects others. Shared by the controller that writes
- * conditions and the nodes that serve requests. Read-only.
- */
-@NullMarked
-package dev.kaptan.client.gateway;
-
-import org.jspecify.annotations.NullMarked;

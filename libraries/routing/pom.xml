@@ -1,0 +1,44 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.kaptan</groupId>
+    <artifactId>kaptan</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kaptan-routing</artifactId>
+  <name>Kaptan :: routing</name>
+  <description>The rules of Ingress classes and of the Gateway API, which the controllers and the proxy share</description>
+
+  <properties>
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-client</artifactId>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>with-tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
