@@ -58,6 +58,7 @@
     <module>node-agent/linux</module>
     <module>node-agent/runtime</module>
     <module>node-agent/network</module>
+    <module>node-agent/kubelet</module>
     <module>node-agent/app</module>
     <module>cluster/core</module>
     <module>checks/common</module>
@@ -395,6 +396,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-client-boot</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-kubelet</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

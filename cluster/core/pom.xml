@@ -58,21 +58,35 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-node-agent</artifactId>
+      <artifactId>kaptan-kubelet</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-node-network</artifactId>
         </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-container-runtime</artifactId>
-      <exclusions>
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-node-api</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-linux</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.github.docker-java</groupId>
+          <artifactId>docker-java-core</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-compress</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.airlift</groupId>
+          <artifactId>aircompressor</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.tukaani</groupId>
+          <artifactId>xz</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

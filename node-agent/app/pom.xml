@@ -11,19 +11,16 @@
   </parent>
   <artifactId>kaptan-node-agent</artifactId>
   <name>Kaptan :: node-agent</name>
-  <description>Kubelet over a ContainerRuntime port with a docker-java adapter</description>
+  <description>The node agent as a Spring Boot service: the kubelet with its HTTPS API, on docker-java or the CRI</description>
 
   <properties>
-    <!-- kaptan-junit loads this module in Java 21 projects. -->
-    <maven.compiler.release>21</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <kaptan.tests.options>${kaptan.tests.concurrent}</kaptan.tests.options>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-component-base</artifactId>
+      <artifactId>kaptan-kubelet</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -70,6 +67,13 @@
         <dependency>
           <groupId>dev.kaptan</groupId>
           <artifactId>kaptan-test-support</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-kubelet</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>

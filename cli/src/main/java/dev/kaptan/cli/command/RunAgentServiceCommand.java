@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.agent.AgentApplication;
-import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.runtime.address.PodCidrs;

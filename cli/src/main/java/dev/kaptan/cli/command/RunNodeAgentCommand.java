@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.agent.boot.NodeAgent;
+import dev.kaptan.agent.assembly.NodeAgent;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;

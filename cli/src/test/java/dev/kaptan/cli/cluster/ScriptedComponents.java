@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.agent.boot.AgentConfiguration;
+import dev.kaptan.agent.spring.AgentConfiguration;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.controller.ControllerApplication;

@@ -1,6 +1,6 @@
 package dev.kaptan.agent;
 
-import dev.kaptan.agent.boot.AgentConfiguration;
+import dev.kaptan.agent.spring.AgentConfiguration;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;

@@ -1,8 +1,8 @@
 package dev.kaptan.standalone.config;
 
-import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.agent.boot.config.AgentSettings;
-import dev.kaptan.agent.boot.config.ServiceProxyProperties;
+import dev.kaptan.agent.config.AgentProperties;
+import dev.kaptan.agent.config.AgentSettings;
+import dev.kaptan.agent.config.ServiceProxyProperties;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;

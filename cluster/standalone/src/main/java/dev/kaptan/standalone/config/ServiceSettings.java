@@ -2,13 +2,13 @@ package dev.kaptan.standalone.config;
 
 import static dev.kaptan.standalone.config.ClusterOptions.LOOPBACK;
 
-import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.agent.boot.config.AgentSettings;
-import dev.kaptan.agent.boot.config.CdiProperties;
-import dev.kaptan.agent.boot.config.CsiProperties;
-import dev.kaptan.agent.boot.config.EvictionProperties;
-import dev.kaptan.agent.boot.config.ServiceProxyProperties;
-import dev.kaptan.agent.boot.config.ShutdownProperties;
+import dev.kaptan.agent.config.AgentProperties;
+import dev.kaptan.agent.config.AgentSettings;
+import dev.kaptan.agent.config.CdiProperties;
+import dev.kaptan.agent.config.CsiProperties;
+import dev.kaptan.agent.config.EvictionProperties;
+import dev.kaptan.agent.config.ServiceProxyProperties;
+import dev.kaptan.agent.config.ShutdownProperties;
 import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.controller.ControllerProperties;
 import dev.kaptan.controller.ControllerProperties.ClusterSigning;

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.testing;
 
-import dev.kaptan.agent.boot.AgentConfiguration;
-import dev.kaptan.agent.boot.NodeAgent;
+import dev.kaptan.agent.assembly.NodeAgent;
+import dev.kaptan.agent.spring.AgentConfiguration;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -25,7 +25,7 @@ import java.util.Objects;
 
 /** An agent that runs in the test's own JVM against a {@link TestApiServer}. */
 public final class AgentUnderTest implements AutoCloseable {
-    public static final String NODE = "node-under-test";
+    public static final String NODE = TestPods.NODE;
 
     private final ConfigurableApplicationContext context;
     private final int port;

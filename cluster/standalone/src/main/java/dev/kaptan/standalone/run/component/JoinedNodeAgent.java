@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.run.component;
 
-import dev.kaptan.agent.boot.AgentContext;
-import dev.kaptan.agent.boot.NodeAgent;
+import dev.kaptan.agent.assembly.AgentContext;
+import dev.kaptan.agent.assembly.NodeAgent;
 import dev.kaptan.client.boot.PodTracers;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.Credentials;

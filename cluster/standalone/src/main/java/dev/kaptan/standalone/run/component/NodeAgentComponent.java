@@ -1,8 +1,8 @@
 package dev.kaptan.standalone.run.component;
 
-import dev.kaptan.agent.boot.AgentContext;
-import dev.kaptan.agent.boot.NodeAgent;
-import dev.kaptan.agent.boot.network.SharedHostNetwork;
+import dev.kaptan.agent.assembly.AgentContext;
+import dev.kaptan.agent.assembly.NodeAgent;
+import dev.kaptan.agent.network.SharedHostNetwork;
 import dev.kaptan.client.boot.LocalApiServer;
 import dev.kaptan.client.boot.PodTracers;
 import dev.kaptan.cluster.component.Component;

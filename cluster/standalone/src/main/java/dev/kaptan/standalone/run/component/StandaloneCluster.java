@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.run.component;
 
-import dev.kaptan.agent.boot.NodeAgent;
-import dev.kaptan.agent.boot.network.SharedHostNetwork;
+import dev.kaptan.agent.assembly.NodeAgent;
+import dev.kaptan.agent.network.SharedHostNetwork;
 import dev.kaptan.client.boot.DelegatedAuthFilter;
 import dev.kaptan.client.boot.PodTracers;
 import dev.kaptan.client.connect.ComponentIdentity;

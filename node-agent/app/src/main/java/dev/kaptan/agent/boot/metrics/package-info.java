@@ -1,5 +1,0 @@
-/** The kubelet's metrics and trace spans, under upstream's names. */
-@NullMarked
-package dev.kaptan.agent.boot.metrics;
-
-import org.jspecify.annotations.NullMarked;

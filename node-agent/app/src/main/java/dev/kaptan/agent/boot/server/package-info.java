@@ -1,5 +1,0 @@
-/** The kubelet's HTTPS API: logs, exec, attach, port forwarding, metrics and statistics. */
-@NullMarked
-package dev.kaptan.agent.boot.server;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package dev.kaptan.agent.server;
+
+import dev.kaptan.agent.api.NodePodSource;
+import dev.kaptan.agent.config.AgentProperties;
+import dev.kaptan.agent.config.AgentSettings;
+import dev.kaptan.agent.stats.VolumeStatsCache;
+import dev.kaptan.agent.worker.RuntimePodCache;
+import dev.kaptan.client.boot.DelegatedAuthorizer;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.service.inprocess.InProcessEndpoint;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.time.InstantSource;
+import java.util.concurrent.ExecutorService;
+
+/** What the kubelet API serves. */
+public final class KubeletApiSources {
+
+    final AgentProperties properties;
+    final KubernetesClient client;
+    final NodePodSource pods;
+    final RuntimePodCache view;
+    final ContainerRuntime runtime;
+    final ExecutorService threads;
+    final StatsEndpoint stats;
+    final VolumeProvisioner volumes;
+
+    public KubeletApiSources(
+            AgentSettings settings,
+            KubernetesClient client,
+            NodePodSource pods,
+            RuntimePodCache view,
+            ContainerRuntime runtime,
+            VolumeStatsCache claims,
+            ExecutorService threads,
+            InstantSource clock) {
+        this.properties = settings.agent();
+        this.client = client;
+        this.pods = pods;
+        this.view = view;
+        this.runtime = runtime;
+        this.threads = threads;
+        stats =
+                new StatsEndpoint(
+                        view,
+                        runtime,
+                        properties.nodeName(),
+                        properties.nodesOnEngine() == 1 && !properties.simulated(),
+                        claims,
+                        clock);
+        volumes = new VolumeProvisioner(properties.dataDir(), settings.eviction());
+    }
+
+    InProcessEndpoint.Response summary() {
+        return InProcessEndpoint.Response.json(
+                JsonMapper.shared().writeValueAsBytes(stats.summary()));
+    }
+
+    public KubeletAuthFilter authFilter() {
+        return new KubeletAuthFilter(
+                properties.nodeName(),
+                properties.allowedClients(),
+                new DelegatedAuthorizer(client));
+    }
+
+    /** Returns the requests that other components make: usage, and volume directories. */
+    public InProcessEndpoint endpoint() {
+        return (method, target) ->
+                method.equals("GET") && target.getPath().equals("/stats/summary")
+                        ? summary()
+                        : volumes.handle(method, target);
+    }
+}
