@@ -22,11 +22,6 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
     </dependency>
-    <!-- The scheduling loop is measured in-process, without an API server. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-scheduler-service</artifactId>
-    </dependency>
     
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -39,33 +34,11 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-node-agent</artifactId>
+      <artifactId>kaptan-kubelet</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-container-runtime</artifactId>
-    </dependency>
-    <!-- The in-process benchmark loads it from the build that it measures. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-gateway</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-engine</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- Compared with fabric8's mock server. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-exploration</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -90,10 +63,6 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.security</groupId>
-      <artifactId>spring-security-core</artifactId>
     </dependency>
   </dependencies>
 

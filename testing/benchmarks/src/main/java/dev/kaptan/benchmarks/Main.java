@@ -1,33 +1,21 @@
 package dev.kaptan.benchmarks;
 
 import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
-import dev.kaptan.benchmarks.etcd.PartitionBenchmark;
-import dev.kaptan.benchmarks.kubernetes.IdleWatchBenchmark;
-import dev.kaptan.benchmarks.kubernetes.PodStartupBenchmark;
 import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
 import dev.kaptan.benchmarks.network.ServiceProxyBenchmark;
-import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
-import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
-import dev.kaptan.benchmarks.servers.AuthorizationBenchmark;
 import dev.kaptan.benchmarks.servers.CheckoutBenchmark;
 import dev.kaptan.benchmarks.servers.CloneBenchmark;
-import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
-import dev.kaptan.benchmarks.servers.ExplorationBenchmark;
 import dev.kaptan.benchmarks.servers.FailoverBenchmark;
 import dev.kaptan.benchmarks.servers.FirstPodBenchmark;
-import dev.kaptan.benchmarks.servers.InProcessRequestBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeAgentBenchmark;
-import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
 import dev.kaptan.benchmarks.servers.RehearsalBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
-import dev.kaptan.benchmarks.servers.StatusBenchmark;
-import dev.kaptan.benchmarks.servers.VolumeSnapshotBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
 import picocli.CommandLine;
@@ -50,25 +38,13 @@ import picocli.CommandLine.ScopeType;
             FirstPodBenchmark.class,
             NodeAgentBenchmark.class,
             FailoverBenchmark.class,
-            StatusBenchmark.class,
             CheckoutBenchmark.class,
-            NodeContainerBenchmark.class,
-            ComposeMemoryBenchmark.class,
             ApiServerComparisonBenchmark.class,
-            IdleWatchBenchmark.class,
-            PodStartupBenchmark.class,
-            IdleProcessBenchmark.class,
-            VolumeSnapshotBenchmark.class,
             CloneBenchmark.class,
             EtcdBenchmark.class,
-            PartitionBenchmark.class,
-            SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,
             EnvtestStartupBenchmark.class,
             EnvtestSuiteBenchmark.class,
-            ExplorationBenchmark.class,
-            InProcessRequestBenchmark.class,
-            AuthorizationBenchmark.class,
             ServiceDnsBenchmark.class,
             ServiceProxyBenchmark.class,
             IngressProxyBenchmark.class
