@@ -44,6 +44,7 @@
     <module>api-gateway/engine</module>
     <module>api-gateway/http</module>
     <module>api-gateway/kms</module>
+    <module>api-gateway/store</module>
     <module>libraries/client</module>
     <module>libraries/client-boot</module>
     <module>libraries/routing</module>
@@ -401,6 +402,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-kubelet</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-api-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

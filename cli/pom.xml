@@ -174,13 +174,6 @@
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
-          <!-- So that it does not affect the versions and scopes in the distribution. -->
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>

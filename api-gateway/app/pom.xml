@@ -64,6 +64,10 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-api-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-kms-api</artifactId>
     </dependency>
     <dependency>

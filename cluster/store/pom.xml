@@ -41,16 +41,9 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot</artifactId>
     </dependency>
-    <!-- Only for the etcd client's errors, leases and meters. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-gateway</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>kaptan-api-store</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -25,12 +25,6 @@
       <scope>test</scope>
       <version>${project.version}</version>
       <type>pom</type>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.StoreException;
-import dev.kaptan.gateway.etcd.EtcdErrorMapper;
-import dev.kaptan.gateway.etcd.EtcdLeaseManager;
-import dev.kaptan.gateway.etcd.StoreCallMonitor;
+import dev.kaptan.gateway.store.EtcdErrorMapper;
+import dev.kaptan.gateway.store.EtcdLeaseManager;
+import dev.kaptan.gateway.store.StoreCallMonitor;
 import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.KeyRange;

@@ -40,6 +40,7 @@ class DependencyRulesTest {
     private static final String[] ETCD_API_PACKAGES = {
         "dev.kaptan.state..",
         "dev.kaptan.gateway.etcd..",
+        "dev.kaptan.gateway.store..",
         "dev.kaptan.etcd..",
         "dev.kaptan.robustness..",
         "dev.kaptan.standalone.store.members..",

@@ -12,6 +12,8 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RequestOp;
 import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.TxnResponse;
+import dev.kaptan.gateway.store.EtcdLeaseManager;
+import dev.kaptan.gateway.store.StoreCallMonitor;
 
 import io.grpc.ManagedChannel;
 import io.micrometer.core.instrument.MeterRegistry;

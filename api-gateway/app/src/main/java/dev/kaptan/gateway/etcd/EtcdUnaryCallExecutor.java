@@ -3,6 +3,8 @@ package dev.kaptan.gateway.etcd;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.LeaseGrpc;
+import dev.kaptan.gateway.store.EtcdErrorMapper;
+import dev.kaptan.gateway.store.StoreCallMonitor;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
+import dev.kaptan.gateway.store.EtcdErrorMapper;
+
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 

@@ -1,6 +1,7 @@
 package dev.kaptan.gateway.trace;
 
 import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.gateway.store.StoreCallRecorder;
 
 import org.jspecify.annotations.Nullable;
 

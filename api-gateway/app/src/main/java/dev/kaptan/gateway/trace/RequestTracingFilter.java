@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.gateway.store.StoreCallRecorder;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 

@@ -1,4 +1,4 @@
-package dev.kaptan.gateway.etcd;
+package dev.kaptan.gateway.store;
 
 import dev.kaptan.api.engine.storage.StoreException;
 
@@ -27,7 +27,7 @@ public final class EtcdErrorMapper {
      * Returns whether another member might succeed, because this one has no leader, has stopped or
      * is unresponsive.
      */
-    static boolean isMemberFailure(Throwable thrown) {
+    public static boolean isMemberFailure(Throwable thrown) {
         var status = Status.fromThrowable(thrown);
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 || MEMBER_ERRORS.matcher(description(status)).matches();

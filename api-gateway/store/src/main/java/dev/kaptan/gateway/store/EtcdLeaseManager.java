@@ -1,4 +1,4 @@
-package dev.kaptan.gateway.etcd;
+package dev.kaptan.gateway.store;
 
 import java.time.Clock;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.kaptan.gateway.trace;
+package dev.kaptan.gateway.store;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +21,13 @@ public final class StoreCallRecorder {
      *
      * @param operation such as {@code create}
      */
-    record StoreCall(String operation, Instant start, Instant end) {}
+    public record StoreCall(String operation, Instant start, Instant end) {}
 
     private final InstantSource clock;
     private final List<StoreCall> calls = new ArrayList<>();
     private byte @Nullable [] pod;
 
-    StoreCallRecorder(InstantSource clock) {
+    public StoreCallRecorder(InstantSource clock) {
         this.clock = clock;
     }
 
@@ -46,7 +46,7 @@ public final class StoreCallRecorder {
     }
 
     /** Records the JSON of a Pod that is about to be stored. */
-    static void recordPod(byte[] pod) {
+    public static void recordPod(byte[] pod) {
         if (CURRENT.isBound()) {
             CURRENT.get().setPod(pod);
         }
@@ -57,16 +57,16 @@ public final class StoreCallRecorder {
     }
 
     /** Records the store calls made while {@code serving} runs. */
-    <T> T during(ScopedValue.CallableOp<T, IOException> serving) throws IOException {
+    public <T> T during(ScopedValue.CallableOp<T, IOException> serving) throws IOException {
         return ScopedValue.where(CURRENT, this).call(serving);
     }
 
-    synchronized List<StoreCall> calls() {
+    public synchronized List<StoreCall> calls() {
         return List.copyOf(calls);
     }
 
     /** Returns the JSON of the last Pod that the request stored, or null. */
-    synchronized byte @Nullable [] pod() {
+    public synchronized byte @Nullable [] pod() {
         return pod;
     }
 }

@@ -1,6 +1,4 @@
-package dev.kaptan.gateway.etcd;
-
-import dev.kaptan.gateway.trace.StoreCallRecorder;
+package dev.kaptan.gateway.store;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

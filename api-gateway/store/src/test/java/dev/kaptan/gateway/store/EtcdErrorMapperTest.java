@@ -1,4 +1,4 @@
-package dev.kaptan.gateway.etcd;
+package dev.kaptan.gateway.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
