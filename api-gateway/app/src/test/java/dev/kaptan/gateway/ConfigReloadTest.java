@@ -31,12 +31,6 @@ class ConfigReloadTest {
     private static Path authorization;
     private static TestGateway gateway;
 
-    /** A condition that is polled until it is met. */
-    @FunctionalInterface
-    private interface AwaitedCondition {
-        boolean isMet() throws IOException, InterruptedException;
-    }
-
     @BeforeAll
     static void start() throws IOException {
         authentication = folder.resolve("authentication.yaml");
@@ -76,10 +70,6 @@ class ConfigReloadTest {
                 authorizers: [%s]
                 """
                         .formatted(named));
-    }
-
-    private static void await(String what, AwaitedCondition awaitedCondition) throws Exception {
-        Polling.await(what).until(awaitedCondition::isMet);
     }
 
     private static int anonymously(String path) throws IOException, InterruptedException {
@@ -122,7 +112,7 @@ class ConfigReloadTest {
     void presentsTheNewServerCertificate() throws Exception {
         Certificate first = serverCertificate();
         gateway.pki.server("apiserver", "localhost");
-        await("the new certificate", () -> !serverCertificate().equals(first));
+        Polling.await("the new certificate").until(() -> !serverCertificate().equals(first));
     }
 
     @Test
@@ -133,37 +123,40 @@ class ConfigReloadTest {
         var client = gateway.client(others.client("CN=ann,O=system:masters"));
         assertThat(gateway.get(client, NODES).statusCode()).isEqualTo(401);
         Files.writeString(file, own + Files.readString(others.authorityFile()));
-        await("the new authority", () -> gateway.get(client, NODES).statusCode() == 200);
+        Polling.await("the new authority")
+                .until(() -> gateway.get(client, NODES).statusCode() == 200);
         String code = posted(client, "/ui/codes", null, "code");
         String token = posted(gateway.untrustedClient(), "/ui/session", code, "token");
         assertThat(withToken(token)).isEqualTo(200);
         Files.writeString(file, own);
-        await("the old authorities", () -> gateway.get(client, NODES).statusCode() == 401);
-        await("the end of the session", () -> withToken(token) == 401);
+        Polling.await("the old authorities")
+                .until(() -> gateway.get(client, NODES).statusCode() == 401);
+        Polling.await("the end of the session").until(() -> withToken(token) == 401);
     }
 
     @Test
     void reloadsAnonymousAccessAndIgnoresABrokenFile() throws Exception {
         assertThat(anonymously("/version")).isEqualTo(200);
         anonymous("{enabled: true, conditions: [{path: /livez}]}");
-        await("the bound", () -> anonymously("/version") == 401);
+        Polling.await("the bound").until(() -> anonymously("/version") == 401);
         anonymous("nobody");
         String failures =
                 "apiserver_authentication_config_controller_automatic_reloads_total"
                         + "\\{apiserver_id_hash=\"sha256:[0-9a-f]{64}\",status=\"failure\"} 1\\.0";
-        await("the failure", () -> metrics().lines().anyMatch(line -> line.matches(failures)));
+        Polling.await("the failure")
+                .until(() -> metrics().lines().anyMatch(line -> line.matches(failures)));
         assertThat(anonymously("/livez")).isEqualTo(200);
         assertThat(anonymously("/version")).isEqualTo(401);
         anonymous("{enabled: true}");
-        await("the rule of before", () -> anonymously("/version") == 200);
+        Polling.await("the rule of before").until(() -> anonymously("/version") == 200);
     }
 
     @Test
     void reloadsTheAuthorizers() throws Exception {
         assertThat(bob()).isEqualTo(403);
         authorizers("{type: AlwaysAllow, name: all}");
-        await("permission", () -> bob() == 200);
+        Polling.await("permission").until(() -> bob() == 200);
         authorizers("{type: RBAC, name: rbac}");
-        await("refusal", () -> bob() == 403);
+        Polling.await("refusal").until(() -> bob() == 403);
     }
 }

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 /** Tests that webhook addresses and the audit policy are reloaded while the gateway runs. */
 @Tag("integration")
@@ -127,10 +126,6 @@ class WebhookConfigReloadTest {
                 .statusCode();
     }
 
-    private static void await(String what, Callable<Boolean> check) throws Exception {
-        Polling.await(what).until(check);
-    }
-
     @Test
     void callsTheNewWebhooksAndAppliesTheNewAuditPolicy() throws Exception {
         assertThat(ann()).as("the server has a certificate of others").isEqualTo(401);
@@ -138,13 +133,14 @@ class WebhookConfigReloadTest {
                 company.authorityFile(),
                 folder.resolve("company.crt"),
                 java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-        await("the authority of both webhooks", () -> ann() == 403);
+        Polling.await("the authority of both webhooks").until(() -> ann() == 403);
         webhook("access.yaml", "/allow");
-        await("permission by another server", () -> ann() == 200);
+        Polling.await("permission by another server").until(() -> ann() == 200);
         assertThat(folder.resolve("audit.log")).isEmptyFile();
         audit("Metadata");
-        await("an event", () -> ann() == 200 && Files.size(folder.resolve("audit.log")) > 0);
+        Polling.await("an event")
+                .until(() -> ann() == 200 && Files.size(folder.resolve("audit.log")) > 0);
         webhook("tokens.yaml", "/unknown");
-        await("refusal by another server", () -> ann() == 401);
+        Polling.await("refusal by another server").until(() -> ann() == 401);
     }
 }

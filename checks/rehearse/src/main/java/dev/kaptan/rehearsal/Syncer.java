@@ -1,6 +1,5 @@
 package dev.kaptan.rehearsal;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.RehearsalCluster;
 import dev.kaptan.rehearsal.judge.ObjectRef;

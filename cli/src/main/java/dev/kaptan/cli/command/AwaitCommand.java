@@ -4,6 +4,7 @@ import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.run.UiLoginLinkFactory;
 
@@ -60,14 +61,13 @@ public final class AwaitCommand implements Callable<Integer> {
         if (kubeconfig == null) {
             throw new IllegalArgumentException("--kubeconfig is missing");
         }
-        var deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        var deadline = Deadline.in(Duration.ofSeconds(seconds));
         try (var client = ApiClientFactory.client(kubeconfig, server)) {
             for (var pending = pending(client); pending != null; pending = pending(client)) {
-                if (System.nanoTime() > deadline) {
+                if (!deadline.pause(POLL_INTERVAL)) {
                     throw new StartupException(
                             "%s is not ready after %d s".formatted(pending, seconds), null);
                 }
-                Thread.sleep(POLL_INTERVAL);
             }
             if (manifest != null) {
                 ManifestParser.parse(manifest.toString(), Files.readString(manifest))

@@ -4,6 +4,7 @@ import dev.kaptan.agent.assembly.NodeAgent;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.HeapShrinker;
@@ -185,12 +186,12 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
      */
     private static String awaitReady(NodeCredentials files, JoinedNodeConfig member, Instant start)
             throws InterruptedException {
-        long end = System.nanoTime() + READY_TIMEOUT.toNanos();
+        var deadline = Deadline.in(READY_TIMEOUT);
         var reason = "it has not reported its status yet";
         try (var client =
                 KubernetesClientFactory.open(
                         new Credentials.Kubeconfig(files.kubeconfig()), "node")) {
-            while (System.nanoTime() < end) {
+            do {
                 try {
                     var node = client.nodes().withName(member.node()).get();
                     var reports =
@@ -207,8 +208,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                 } catch (KubernetesClientException e) {
                     reason = String.valueOf(e.getMessage());
                 }
-                Thread.sleep(POLL_INTERVAL);
-            }
+            } while (deadline.pause(POLL_INTERVAL));
         }
         return "kaptan: %s%s is NotReady: %s%n"
                 .formatted(ClusterReadiness.NOT_READY, member.node(), reason);

@@ -1,8 +1,10 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.config.ClusterOptions;
@@ -262,16 +264,15 @@ public final class TokenCommand {
      */
     private static void awaitSignature(KubernetesClient client, BootstrapToken token)
             throws InterruptedException {
-        long end = System.nanoTime() + SIGNATURE_TIMEOUT.toNanos();
-        while (System.nanoTime() < end) {
+        var deadline = Deadline.in(SIGNATURE_TIMEOUT);
+        do {
             var info =
                     client.configMaps().inNamespace("kube-public").withName("cluster-info").get();
             if (info.getData().containsKey(BootstrapToken.SIGNATURE_PREFIX + token.id())) {
                 return;
             }
-            Thread.sleep(POLL_INTERVAL);
-        }
-        throw new IllegalStateException(
-                "the cluster's controllers did not sign the new token: see kaptan logs");
+        } while (deadline.pause(POLL_INTERVAL));
+        throw new StartupException(
+                "the cluster's controllers did not sign the new token: see kaptan logs", null);
     }
 }

@@ -9,6 +9,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.DelayScheduler;
 import dev.kaptan.helpers.net.ClusterIpFamily;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -212,12 +213,8 @@ record TrainingWorkload(KubernetesClient client, boolean withLoad) {
 
     private static void await(String what, Duration timeout, BooleanSupplier condition)
             throws InterruptedException {
-        for (long end = System.nanoTime() + timeout.toNanos(); System.nanoTime() - end < 0; ) {
-            if (condition.getAsBoolean()) {
-                return;
-            }
-            Thread.sleep(POLL_INTERVAL);
+        if (!Deadline.in(timeout).await(POLL_INTERVAL, condition)) {
+            LOG.warn("Training continues without waiting for {}", what);
         }
-        LOG.warn("Training continues without waiting for {}", what);
     }
 }

@@ -12,6 +12,7 @@ import dev.kaptan.cluster.memory.AdvanceableClock;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.gateway.node.ExtensionServerProxy;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.platform.Platform;
 
@@ -90,10 +91,7 @@ public final class EnvtestApiServer {
 
     /** Lets the controllers do their first work, such as the garbage collector's discovery. */
     private static void settle(KaptanCluster cluster) throws InterruptedException {
-        long end = System.nanoTime() + SETTLE_TIMEOUT.toNanos();
-        while (!cluster.busy().isEmpty() && System.nanoTime() - end < 0) {
-            Thread.sleep(SETTLE_POLL_INTERVAL);
-        }
+        Deadline.in(SETTLE_TIMEOUT).await(SETTLE_POLL_INTERVAL, () -> cluster.busy().isEmpty());
     }
 
     private static Instrumentation instrumentation(ExtensionServerProxy extensions) {

@@ -1,10 +1,10 @@
 package dev.kaptan.cli.login;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.time.Deadline;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 
 /** The device authorization grant (RFC 8628). */
@@ -36,11 +36,10 @@ final class DeviceFlow {
                         Json.text(grant, "device_code"),
                         "code_verifier",
                         verifier);
-        var deadline = Instant.now().plusSeconds(grant.path("expires_in").asLong(0));
+        var deadline = Deadline.in(Duration.ofSeconds(grant.path("expires_in").asLong(0)));
         var interval =
                 Duration.ofSeconds(Math.max(1, grant.path("interval").asInt(INTERVAL_SECONDS)));
-        while (Instant.now().isBefore(deadline)) {
-            Thread.sleep(interval);
+        while (deadline.pause(interval)) {
             var response = client.post("token_endpoint", poll);
             switch (Json.text(response, "error")) {
                 case "authorization_pending" -> {}

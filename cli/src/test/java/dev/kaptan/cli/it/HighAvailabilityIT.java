@@ -97,7 +97,9 @@ class HighAvailabilityIT {
             ExternalCommand.of("cp", "-r", LaunchedCluster.DIST.toString(), home.toString())
                     .run(LONG)
                     .orThrow();
-            try (var jars = Files.newDirectoryStream(home.resolve("lib"), "kaptan-component-helpers-*.jar");
+            try (var jars =
+                            Files.newDirectoryStream(
+                                    home.resolve("lib"), "kaptan-component-helpers-*.jar");
                     var jar = FileSystems.newFileSystem(jars.iterator().next())) {
                 Files.writeString(
                         jar.getPath("META-INF/MANIFEST.MF"),

@@ -9,6 +9,7 @@ import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.controller.ControllerManager;
 import dev.kaptan.fault.Fault;
 import dev.kaptan.fault.InjectedFault;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.CpuQuota;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -102,17 +103,16 @@ public final class KaptanCluster implements AutoCloseable {
      *     then closed
      */
     public KaptanCluster awaitReady() {
-        long end = System.nanoTime() + READY_TIMEOUT.toNanos();
+        var deadline = Deadline.in(READY_TIMEOUT);
         try {
             for (var pending = pending(); !pending.isEmpty(); pending = pending()) {
-                if (System.nanoTime() - end > 0) {
+                if (!deadline.pause(READY_POLL_INTERVAL)) {
                     var message =
                             "the cluster was not ready after %d s; it waited for %s, and was busy with %s"
                                     .formatted(READY_TIMEOUT.toSeconds(), pending, busy());
                     close();
                     throw new StartupException(message, null);
                 }
-                Thread.sleep(READY_POLL_INTERVAL);
             }
             return this;
         } catch (InterruptedException e) {

@@ -2,6 +2,8 @@ package dev.kaptan.scheduler.api;
 
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.scheduler.PodInfo;
 import dev.kaptan.scheduler.device.ClaimAllocation;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +32,11 @@ import java.util.function.Function;
 public final class ApiDeviceBinder implements DeviceBinder {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiDeviceBinder.class);
-    private static final long CACHE_TIMEOUT_MILLIS = 30_000;
-    private static final long MAX_SLEEP_MILLIS = 200;
+
+    private static final Duration CACHE_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Backoff POLLS =
+            Backoff.exponential(Duration.ofMillis(2), Duration.ofMillis(200));
 
     private final ResourceClaimWriter claimWriter;
     private final InformerDeviceLookup devices;
@@ -141,20 +147,18 @@ public final class ApiDeviceBinder implements DeviceBinder {
          * earlier would make its devices appear free.
          */
         private void awaitInCache(ResourceClaim written) {
-            long sleep = 1;
-            for (long slept = 0; !devices.hasObserved(written); slept += sleep) {
-                if (slept > CACHE_TIMEOUT_MILLIS) {
-                    throw new IllegalStateException(
-                            "claim %s was written but did not appear in the informer cache"
-                                    .formatted(ObjectKey.of(written)));
+            var deadline = Deadline.in(CACHE_TIMEOUT);
+            try {
+                for (int polls = 0; !devices.hasObserved(written); polls++) {
+                    if (!deadline.pause(POLLS.after(polls))) {
+                        throw new IllegalStateException(
+                                "claim %s was written but did not appear in the informer cache"
+                                        .formatted(ObjectKey.of(written)));
+                    }
                 }
-                sleep = Math.min(2 * sleep, MAX_SLEEP_MILLIS);
-                try {
-                    Thread.sleep(sleep);
-                } catch (InterruptedException stopping) {
-                    Thread.currentThread().interrupt();
-                    throw new IllegalStateException("the scheduler is shutting down", stopping);
-                }
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("the scheduler is shutting down", stopping);
             }
         }
 

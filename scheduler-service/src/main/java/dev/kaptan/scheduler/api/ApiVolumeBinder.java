@@ -3,6 +3,7 @@ package dev.kaptan.scheduler.api;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.plugin.scheduler.PodInfo;
 import dev.kaptan.plugin.scheduler.ReservePlugin;
 import dev.kaptan.scheduler.model.CachedPod;
@@ -18,7 +19,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
@@ -96,7 +96,7 @@ public final class ApiVolumeBinder implements ReservePlugin {
 
     private void bind(CachedPod pod, String nodeName) {
         assign(demand(pod), nodeName);
-        var deadline = clock.instant().plus(BIND_TIMEOUT);
+        var deadline = Deadline.in(BIND_TIMEOUT, clock);
         var sent = new HashSet<String>();
         var wait = INITIAL_POLL_INTERVAL;
         var demand = demand(pod);
@@ -105,7 +105,7 @@ public final class ApiVolumeBinder implements ReservePlugin {
             if (!exists.test(pod)) {
                 throw new IllegalStateException("the Pod no longer exists");
             }
-            sleep(wait, deadline);
+            pause(wait, deadline);
             wait = Backoff.doubled(wait, MAX_POLL_INTERVAL);
         }
         requireReachable(demand, nodeName);
@@ -197,13 +197,12 @@ public final class ApiVolumeBinder implements ReservePlugin {
         }
     }
 
-    private void sleep(Duration wait, Instant deadline) {
-        if (clock.instant().isAfter(deadline)) {
-            throw new IllegalStateException(
-                    "volumes were not bound within " + BIND_TIMEOUT.toMinutes() + " minutes");
-        }
+    private static void pause(Duration wait, Deadline deadline) {
         try {
-            Thread.sleep(wait);
+            if (!deadline.pause(wait)) {
+                throw new IllegalStateException(
+                        "volumes were not bound within " + BIND_TIMEOUT.toMinutes() + " minutes");
+            }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the scheduler is shutting down", stopping);

@@ -57,6 +57,16 @@ class OneMechanismTest {
                         "SupervisorMain");
     }
 
+    @Test
+    void whateverSleepsLeavesItsTimeoutToDeadline() throws IOException {
+        assertThat(
+                        classesWith(
+                                "(?s)\\A(?=.*(Thread\\.sleep|parkNanos)).*(nanoTime\\(\\)"
+                                        + " \\+|(instant|now)\\(\\)\\.plus|MAX_POLLS)"))
+                .as("use Deadline; these two compute the time of their next turn")
+                .containsExactlyInAnyOrder("InstanceSession", "ManifestReconciler");
+    }
+
     private static List<String> classesWith(String sign) throws IOException {
         var pattern = Pattern.compile(sign);
         var found = new ArrayList<String>();

@@ -2,6 +2,7 @@ package dev.kaptan.gateway.webhook;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.helpers.time.Deadline;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,13 +35,13 @@ final class WebhookReviewClient implements ReviewClient {
 
     @Override
     public ObjectNode review(ObjectNode review, Duration timeout) throws IOException {
-        long end = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.in(timeout);
         try {
             if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IOException("too many requests are waiting for a response");
             }
             try {
-                return sendWithRetries(Json.bytes(review), end);
+                return sendWithRetries(Json.bytes(review), deadline);
             } finally {
                 permits.release();
             }
@@ -50,12 +51,12 @@ final class WebhookReviewClient implements ReviewClient {
         }
     }
 
-    private ObjectNode sendWithRetries(byte[] review, long end)
+    private ObjectNode sendWithRetries(byte[] review, Deadline deadline)
             throws IOException, InterruptedException {
         long pause = INITIAL_BACKOFF_MILLIS;
         for (int attempt = 1; ; attempt++) {
             try {
-                HttpResponse<byte[]> response = send(review, end);
+                HttpResponse<byte[]> response = send(review, deadline);
                 if (!isRetriable(response.statusCode())) {
                     return read(response);
                 }
@@ -63,8 +64,7 @@ final class WebhookReviewClient implements ReviewClient {
             } catch (NonRetriableException e) {
                 throw e;
             } catch (IOException e) {
-                long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-                if (attempt == ATTEMPTS || left <= pause) {
+                if (attempt == ATTEMPTS || deadline.remaining().toMillis() <= pause) {
                     throw e;
                 }
                 Thread.sleep(pause);
@@ -82,9 +82,9 @@ final class WebhookReviewClient implements ReviewClient {
         }
     }
 
-    private HttpResponse<byte[]> send(byte[] review, long end)
+    private HttpResponse<byte[]> send(byte[] review, Deadline deadline)
             throws IOException, InterruptedException {
-        Duration left = Duration.ofNanos(Math.max(1_000_000, end - System.nanoTime()));
+        Duration left = deadline.remaining().plusMillis(1);
         return server.post(review, left);
     }
 

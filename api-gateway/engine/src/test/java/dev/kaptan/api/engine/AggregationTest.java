@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 
 /** Tests APIServices against a fake extension API server. */
 class AggregationTest {
@@ -119,11 +118,7 @@ class AggregationTest {
     }
 
     private void awaitReason(String reason) throws InterruptedException {
-        await(() -> Json.text(condition(), "reason").equals(reason));
-    }
-
-    private static void await(BooleanSupplier condition) {
-        Polling.await("the condition").until(condition::getAsBoolean);
+        Polling.await("the condition").until(() -> Json.text(condition(), "reason").equals(reason));
     }
 
     private JsonNode discovered(String group) {
@@ -201,7 +196,8 @@ class AggregationTest {
         assertThat(server.get("/apis").toString()).contains("\"ext.io/v1\"", "\"apps/v1\"");
         assertThat(Json.text(server.get("/apis/ext.io"), "preferredVersion", "version"))
                 .isEqualTo("v1");
-        await(() -> server.get("/openapi/v3").path("paths").has("apis/ext.io/v1"));
+        Polling.await("the condition")
+                .until(() -> server.get("/openapi/v3").path("paths").has("apis/ext.io/v1"));
         assertThat(server.get("/openapi/v3/apis/ext.io/v1").path("openapi").asString())
                 .isEqualTo("3.0.0");
         assertThat(server.get("/openapi/v3").path("paths").has("apis/apps/v1")).isTrue();
@@ -245,9 +241,9 @@ class AggregationTest {
     void crdVersionsAreRegisteredAndRemovedWithTheCrd() throws Exception {
         String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
         new TestCrds(server).create("crontabs");
-        await(() -> names().contains("v1.example.com"));
+        Polling.await("the condition").until(() -> names().contains("v1.example.com"));
         server.delete(definitions + "/crontabs.example.com");
-        await(() -> !names().contains("v1.example.com"));
+        Polling.await("the condition").until(() -> !names().contains("v1.example.com"));
         assertThat(names()).contains("v1.apps");
     }
 
@@ -296,7 +292,8 @@ class AggregationTest {
         }
 
         for (var group : groups.subList(3, 6)) {
-            await(() -> server.get(API_SERVICES).toString().contains("v1." + group));
+            Polling.await("the condition")
+                    .until(() -> server.get(API_SERVICES).toString().contains("v1." + group));
         }
         assertThat(server.get(API_SERVICES).toString()).doesNotContain("v1.bad");
     }
@@ -316,7 +313,9 @@ class AggregationTest {
 
         server.post(API_SERVICES, spec.formatted("ext.io", ""));
 
-        await(() -> server.get(API_SERVICES + "/v1.ext.io").toString().contains("Available"));
+        Polling.await("the condition")
+                .until(() ->
+                        server.get(API_SERVICES + "/v1.ext.io").toString().contains("Available"));
         assertThat(server.get(API_SERVICES).toString()).contains("v1.damaged.io");
     }
 }

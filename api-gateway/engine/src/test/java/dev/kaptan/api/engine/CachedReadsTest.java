@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,17 +65,13 @@ class CachedReadsTest {
     }
 
     /** Repeats a read, because a background write of the server may leave the cache behind. */
-    private void assertEventuallyCalls(Runnable read, String... expected)
-            throws InterruptedException {
-        for (int attempt = 0; attempt < 1000; attempt++) {
-            calls.clear();
-            read.run();
-            if (calls.equals(List.of(expected))) {
-                return;
-            }
-            Thread.sleep(10);
-        }
-        assertThat(calls).containsExactly(expected);
+    private void assertEventuallyCalls(Runnable read, String... expected) {
+        Polling.await("the calls")
+                .untilAsserted(() -> {
+                    calls.clear();
+                    read.run();
+                    assertThat(calls).containsExactly(expected);
+                });
     }
 
     private String value() {

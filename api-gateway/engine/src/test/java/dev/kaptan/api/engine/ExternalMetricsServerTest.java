@@ -11,6 +11,7 @@ import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 
 /**
  * Tests {@code metrics.k8s.io} when a user-installed metrics-server replaces the built-in
@@ -111,20 +111,12 @@ class ExternalMetricsServerTest {
                           "insecureSkipTLSVerify": true,
                           "service": {"name": "metrics-server", "namespace": "kube-system"}}}
                 """);
-        await(() -> reason().equals("Passed"));
+        Polling.await("the condition").until(() -> reason().equals("Passed"));
     }
 
     private String reason() {
         var conditions = Json.objectsAt(server.get(API_SERVICE), "status", "conditions");
         return conditions.isEmpty() ? "" : Json.text(conditions.getFirst(), "reason");
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(end);
-            Thread.onSpinWait();
-        }
     }
 
     private ApiResponse get(String path) {
@@ -173,12 +165,13 @@ class ExternalMetricsServerTest {
                                     "10.1.0.7", 10250, "metrics-server.kube-system.svc", "", true));
         }
         assertThat(discovered()).isEqualTo("[theirs, theirs]");
-        await(() -> server.get("/openapi/v3").path("paths").has(BASE.substring(1)));
+        Polling.await("the condition")
+                .until(() -> server.get("/openapi/v3").path("paths").has(BASE.substring(1)));
         assertThat(schemas()).contains("theirs");
 
         server.delete(API_SERVICE);
-        await(this::isBuiltIn);
-        await(() -> discovered().equals("[, ]"));
+        Polling.await("the condition").until(this::isBuiltIn);
+        Polling.await("the condition").until(() -> discovered().equals("[, ]"));
         assertThat(schemas()).contains("NodeMetrics");
     }
 
@@ -187,8 +180,8 @@ class ExternalMetricsServerTest {
         install();
         server.merge(
                 API_SERVICE, "{\"spec\": {\"service\": null, \"insecureSkipTLSVerify\": null}}");
-        await(this::isBuiltIn);
-        await(() -> reason().equals("Local"));
+        Polling.await("the condition").until(this::isBuiltIn);
+        Polling.await("the condition").until(() -> reason().equals("Local"));
         server.delete(API_SERVICE);
         assertThat(isBuiltIn()).isTrue();
     }
@@ -201,7 +194,8 @@ class ExternalMetricsServerTest {
         install();
         assertThat(server.get("/openapi/v3").path("paths").has(path)).isFalse();
         server.delete(API_SERVICE);
-        await(() -> server.get("/openapi/v3").path("paths").has(path));
+        Polling.await("the condition")
+                .until(() -> server.get("/openapi/v3").path("paths").has(path));
     }
 
     /** Its manifest includes a role, which kubectl delete removes again. */

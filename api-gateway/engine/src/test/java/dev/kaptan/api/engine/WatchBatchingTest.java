@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,9 +80,8 @@ class WatchBatchingTest {
                     Thread.sleep(1);
                 }
             }
-            while (sinks.stream().anyMatch(sink -> sink.flushed < WRITES)) {
-                Thread.sleep(5);
-            }
+            Polling.await("all events")
+                    .until(() -> sinks.stream().allMatch(sink -> sink.flushed >= WRITES));
 
             long allowed = (System.nanoTime() - start) / PAUSE.toNanos() + 2;
             assertThat(sinks).allMatch(sink -> sink.flushed == WRITES);

@@ -1,4 +1,7 @@
-/** What the adapters to an etcd and to a store member in the same JVM share: errors, leases, meters and traces. */
+/**
+ * What the adapters to an etcd and to a store member in the same JVM share: errors, leases, meters
+ * and traces.
+ */
 @NullMarked
 package dev.kaptan.gateway.store;
 

@@ -1,5 +1,6 @@
 package dev.kaptan.observation.process;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.GuardedProcess;
 import dev.kaptan.service.MonotonicClock;
 
@@ -180,8 +181,8 @@ public final class ProcessTree {
         killed = true;
         process.descendants().forEach(members::add);
         members.forEach(ProcessHandle::destroyForcibly);
-        var end = CLOCK.instant().plus(KILL_TIMEOUT);
-        while (CLOCK.instant().isBefore(end)) {
+        var deadline = Deadline.in(KILL_TIMEOUT);
+        while (!deadline.isExpired()) {
             ProcessHandle.allProcesses().filter(this::isMarked).forEach(members::add);
             members.removeIf(each -> !isRunning(each));
             if (members.isEmpty()) {

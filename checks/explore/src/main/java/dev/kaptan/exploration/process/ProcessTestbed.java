@@ -8,6 +8,7 @@ import dev.kaptan.exploration.judge.RunFailure;
 import dev.kaptan.exploration.judge.RunPlan;
 import dev.kaptan.exploration.run.OperatorInstance;
 import dev.kaptan.exploration.run.Testbed;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.gateway.ClusterGateway;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 /** The cluster of one run, and the means by which processes reach it. */
 final class ProcessTestbed implements Testbed {
@@ -178,13 +178,11 @@ final class ProcessTestbed implements Testbed {
                                 printed);
         try {
             var exit = tree.onExit();
-            var limited =
-                    exit.copy().completeOnTimeout(-1, timeout.toMillis(), TimeUnit.MILLISECONDS);
-            while (!limited.isDone()) {
+            var deadline = Deadline.in(timeout);
+            while (!exit.isDone() && deadline.pause(POLL_INTERVAL)) {
                 healthCheck.run();
-                Thread.sleep(POLL_INTERVAL);
             }
-            if (limited.join() != 0) {
+            if (exit.getNow(-1) != 0) {
                 var what =
                         exit.isDone()
                                 ? "exited with code " + exit.join()

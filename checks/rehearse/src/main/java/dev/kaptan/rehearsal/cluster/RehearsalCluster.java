@@ -11,6 +11,7 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.cluster.memory.InMemoryBackend;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.manifest.AssumedKind;
@@ -23,7 +24,6 @@ import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.judge.Transition;
 import dev.kaptan.rehearsal.judge.Workload;
 import dev.kaptan.service.CpuQuota;
-import dev.kaptan.service.MonotonicClock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -305,18 +305,17 @@ public final class RehearsalCluster implements AutoCloseable {
      */
     public void settle() throws InterruptedException {
         pods.delayReadiness(false);
-        var clock = new MonotonicClock();
-        var end = clock.instant().plus(TIMEOUT);
+        var deadline = Deadline.in(TIMEOUT);
         List<?> previous = null;
         while (true) {
             cluster.nodes().resync();
             do {
-                if (clock.instant().isAfter(end)) {
+                if (!deadline.pause(Duration.ofMillis(1))) {
                     throw new IllegalArgumentException(
                             "the cluster has not settled within %s; it is busy with %s"
                                     .formatted(GoDuration.format(TIMEOUT), cluster.busy()));
                 }
-                Thread.sleep(1);
+
             } while (isBusy());
             var state = state();
             if (assumptions.supply(state)) {

@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * Reports workloads that lose permissions. A narrower role is intended, and so a warning. A role
- * that remains but no longer reaches the workload is not, and neither is a new kind that its operator may not read.
+ * that remains but no longer reaches the workload is not, and neither is a new kind that its
+ * operator may not read.
  */
 final class PermissionRule {
 
@@ -110,7 +111,8 @@ final class PermissionRule {
                         UpgradeFinding.of(
                                 Verdict.FORBIDDEN,
                                 ObjectRef.of(crd),
-                                "No workload may list this new kind, unlike all earlier kinds of %s. An operator that watches it does not start.".formatted(group),
+                                "No workload may list this new kind, unlike all earlier kinds of %s. An operator that watches it does not start."
+                                        .formatted(group),
                                 "Add it to the operator's role."));
             }
         }

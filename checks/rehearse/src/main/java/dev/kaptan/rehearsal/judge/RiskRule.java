@@ -41,12 +41,13 @@ final class RiskRule {
                         .forEach(claim ->
                                 warnings.add(
                                         warning(
-                                                workload.ref(),
-                                                List.of(
-                                                        "The rolling update starts a new Pod while the old one has the ReadWriteOnce claim %s. On another node, the volume cannot be attached."
-                                                                .formatted(claim.name())),
-                                                "Set maxSurge: 0 and maxUnavailable: 1, or use a"
-                                                        + " StatefulSet.").warningIf(surges(old))));
+                                                        workload.ref(),
+                                                        List.of(
+                                                                "The rolling update starts a new Pod while the old one has the ReadWriteOnce claim %s. On another node, the volume cannot be attached."
+                                                                        .formatted(claim.name())),
+                                                        "Set maxSurge: 0 and maxUnavailable: 1, or"
+                                                                + " use a StatefulSet.")
+                                                .warningIf(surges(old))));
             }
         }
         upgrade.assumptions()

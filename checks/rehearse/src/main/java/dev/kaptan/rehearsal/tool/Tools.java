@@ -1,12 +1,12 @@
 package dev.kaptan.rehearsal.tool;
 
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.process.ClientProcesses;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.Cleanups;
-import dev.kaptan.service.MonotonicClock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -206,16 +206,14 @@ public final class Tools implements AutoCloseable {
         var variables = variables(shared.scratch.resolve("kube"));
         variables.putAll(more);
         variables.values().removeIf(INHERITED::equals);
-        var clock = new MonotonicClock();
-        var end = clock.instant().plus(TIMEOUT);
+        var deadline = Deadline.in(TIMEOUT);
         try (var client = launch(command, variables, null)) {
-            while (clock.instant().isBefore(end)) {
+            do {
                 var code = client.exitCode();
                 if (code != null) {
                     return new ToolOutput(code, client.output());
                 }
-                Thread.sleep(POLL_INTERVAL);
-            }
+            } while (deadline.pause(POLL_INTERVAL));
         }
         throw new IllegalArgumentException(
                 "%s did not end within %s"

@@ -267,7 +267,13 @@ class SeverityTest extends WrittenHistory {
         var next = database("db:1.1", "mountPath: /data");
         Json.ensureObject(old, "spec", "strategy", "rollingUpdate").put("maxSurge", earlier);
         Json.ensureObject(next, "spec", "strategy", "rollingUpdate").put("maxSurge", later);
-        given(object("v1", "PersistentVolumeClaim", "data", "spec: {accessModes: [ReadWriteOnce]}"), old);
+        given(
+                object(
+                        "v1",
+                        "PersistentVolumeClaim",
+                        "data",
+                        "spec: {accessModes: [ReadWriteOnce]}"),
+                old);
         write(next);
 
         assertHeading(expected);

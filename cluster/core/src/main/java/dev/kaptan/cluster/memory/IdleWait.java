@@ -1,5 +1,7 @@
 package dev.kaptan.cluster.memory;
 
+import dev.kaptan.helpers.time.Deadline;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,11 +18,11 @@ public final class IdleWait {
 
     /** Returns once nothing is busy, or else what is still busy at the timeout. */
     public static List<String> poll(Supplier<List<String>> work, Duration timeout) {
-        long end = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.in(timeout);
         var busy = work.get();
         try {
-            while (!busy.isEmpty() && System.nanoTime() - end < 0) {
-                Thread.sleep(POLL_INTERVAL);
+            while (!busy.isEmpty() && deadline.pause(POLL_INTERVAL)) {
+
                 busy = work.get();
             }
         } catch (InterruptedException e) {

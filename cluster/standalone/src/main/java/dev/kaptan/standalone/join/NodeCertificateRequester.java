@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.join;
 
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.pki.NodeCredentials;
 import dev.kaptan.standalone.pki.NodeCredentials.CertificateUsage;
 import dev.kaptan.standalone.pki.NodeCredentials.PendingCertificate;
@@ -71,8 +72,8 @@ final class NodeCertificateRequester {
     }
 
     private static String await(String name, KubernetesClient client) throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (System.nanoTime() < end) {
+        var deadline = Deadline.in(TIMEOUT);
+        do {
             var status =
                     client.certificates()
                             .v1()
@@ -94,8 +95,7 @@ final class NodeCertificateRequester {
                     }
                 }
             }
-            Thread.sleep(POLL_INTERVAL);
-        }
+        } while (deadline.pause(POLL_INTERVAL));
         throw new JoinException(
                 "the request %1$s was not approved within a minute: check kubectl get csr, approve"
                                 .formatted(name)

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.place;
 
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.KaptanVersion;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -100,7 +101,7 @@ public final class RestartPermit implements AutoCloseable {
 
     private void awaitOtherNodes(KubernetesClient client, String address)
             throws IOException, InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        var deadline = Deadline.in(TIMEOUT);
         var announced = "";
         while (true) {
             String problem;
@@ -108,7 +109,7 @@ public final class RestartPermit implements AutoCloseable {
                 var other = members().size() == 1 ? null : lock(client, address);
                 problem = other == null ? quorumProblem(members()) : other + " is restarting";
                 if (other != null) {
-                    end = System.nanoTime() + TIMEOUT.toNanos(); // its Lease expires
+                    deadline = Deadline.in(TIMEOUT); // its Lease expires
                 }
             } catch (KubernetesClientException e) {
                 problem =
@@ -122,14 +123,14 @@ public final class RestartPermit implements AutoCloseable {
             if (problem == null) {
                 return;
             }
-            if (System.nanoTime() - end > 0) {
-                throw refusal(problem);
-            }
+
             if (!problem.equals(announced)) {
                 progress.accept("Waiting, because " + problem);
                 announced = problem;
             }
-            Thread.sleep(POLL_INTERVAL);
+            if (!deadline.pause(POLL_INTERVAL)) {
+                throw refusal(problem);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.pki.SharedEncryptionKeys;
 import dev.kaptan.standalone.store.members.StoreMembershipClient.Member;
@@ -70,7 +71,7 @@ public final class EncryptionKeyPublisher {
      * @throws IllegalArgumentException if one does not in time
      */
     public void awaitAllNodes() throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.in(timeout);
         while (true) {
             var behind =
                     members.get().stream()
@@ -81,12 +82,11 @@ public final class EncryptionKeyPublisher {
             if (behind.isEmpty()) {
                 return;
             }
-            if (System.nanoTime() - end > 0) {
+            if (!deadline.pause(POLL_INTERVAL)) {
                 throw new IllegalArgumentException(
                         "the keys have not reached %s: start or remove that control plane node, then try again"
                                 .formatted(String.join(" and ", behind)));
             }
-            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

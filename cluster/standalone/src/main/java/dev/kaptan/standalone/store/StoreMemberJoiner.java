@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.standalone.config.StoreMember;
@@ -41,7 +42,7 @@ final class StoreMemberJoiner {
      * @throws StartupException on timeout, with the last rejection
      */
     String addMember(StoreMembershipClient store, boolean hasData) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        var deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 var known = find(store.list());
@@ -61,7 +62,7 @@ final class StoreMemberJoiner {
                     // the member already knows its peers.
                     return initialCluster(List.of());
                 }
-                if (System.nanoTime() > end) {
+                if (deadline.isExpired()) {
                     throw new StartupException(
                             "the other members did not add this node to the store: "
                                     + rejected.getMessage(),

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
@@ -75,7 +76,7 @@ final class StoreScaleUp {
     }
 
     private void await(String what, BooleanSupplier attempt) {
-        long end = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.in(timeout);
         RuntimeException rejection = null;
         while (true) {
             try {
@@ -86,7 +87,7 @@ final class StoreScaleUp {
             } catch (MembershipException | ReplicatedLogException e) {
                 rejection = e;
             }
-            if (System.nanoTime() - end > 0) {
+            if (deadline.isExpired()) {
                 throw failure(what, rejection);
             }
             pause();

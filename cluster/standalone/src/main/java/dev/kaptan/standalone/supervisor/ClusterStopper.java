@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.platform.BootService;
 
 import java.io.IOException;
@@ -80,13 +81,6 @@ public record ClusterStopper(ClusterHandle cluster) {
      * zombie.
      */
     private boolean awaitExit(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!isStopped()) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
-        return true;
+        return Deadline.in(timeout).await(POLL_INTERVAL, this::isStopped);
     }
 }

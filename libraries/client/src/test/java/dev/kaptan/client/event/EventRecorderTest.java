@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.plugin.controller.EventType;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -150,9 +151,7 @@ class EventRecorderTest {
     }
 
     private void awaitIdle() throws InterruptedException {
-        while (!recorder.isIdle()) {
-            Thread.sleep(5);
-        }
+        Polling.await("the recorder is idle").until(recorder::isIdle);
     }
 
     private Pod pod(String name) {

@@ -4,6 +4,7 @@ import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.helpers.time.Deadline;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -57,7 +58,7 @@ public final class VolumeAttachmentTracker {
      */
     Map<String, String> await(CsiVolumeData volume, BooleanSupplier stillDesired)
             throws IOException {
-        var end = clock.instant().plus(TIMEOUT);
+        var deadline = Deadline.in(TIMEOUT, clock);
         for (int attempts = 0; true; attempts++) {
             boolean reported = isAttached(reportVolumesInUse(), volume);
             var attachment = api.attachment(volume.attachment());
@@ -68,7 +69,7 @@ public final class VolumeAttachmentTracker {
             if (!stillDesired.getAsBoolean()) {
                 throw PluginDriverException.of("the Pod no longer needs the volume");
             }
-            if (clock.instant().isAfter(end)) {
+            if (deadline.isExpired()) {
                 throw PluginDriverException.of(
                         "timed out waiting for its attachment to this node" + error(attachment));
             }

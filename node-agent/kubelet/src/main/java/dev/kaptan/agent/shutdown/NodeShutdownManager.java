@@ -4,6 +4,7 @@ import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.shutdown.ShutdownGracePeriods.PriorityGroup;
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.helpers.time.Deadline;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -131,9 +132,6 @@ public final class NodeShutdownManager {
 
     private void await(Collection<Pod> all, Duration atMost, Predicate<Pod> done)
             throws InterruptedException {
-        var end = clock.instant().plus(atMost);
-        while (!all.stream().allMatch(done) && clock.instant().isBefore(end)) {
-            Thread.sleep(POLL_INTERVAL);
-        }
+        Deadline.in(atMost, clock).await(POLL_INTERVAL, () -> all.stream().allMatch(done));
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.network.proxy;
 
 import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.linux.NodeNamespace;
 
 import org.jspecify.annotations.Nullable;
@@ -156,9 +157,9 @@ public final class PodSourceGuard {
     private @Nullable PodPortChain locate(List<IpAddress> addresses)
             throws IOException, InterruptedException {
         var address = addresses.getFirst().toInetAddress();
-        long end = System.nanoTime() + LOOKUP_TIMEOUT.toNanos();
+        var deadline = Deadline.in(LOOKUP_TIMEOUT);
         for (long pause = 1;
-                System.nanoTime() - end < 0;
+                !deadline.isExpired();
                 pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
             probe(address);
             var neighbors = NetlinkNeighbors.neighbors(address);

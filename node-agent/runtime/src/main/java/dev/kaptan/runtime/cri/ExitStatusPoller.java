@@ -5,6 +5,7 @@ import dev.kaptan.cri.api.Cri.ContainerStatus;
 import dev.kaptan.cri.api.Cri.PodSandboxState;
 import dev.kaptan.cri.api.Cri.PodSandboxStatus;
 import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
 import java.time.Duration;
@@ -18,8 +19,8 @@ final class ExitStatusPoller {
     private static final Backoff POLLS =
             Backoff.exponential(Duration.ofMillis(5), Duration.ofMillis(250));
 
-    /** About two minutes. The status follows once the engine has copied all of the output. */
-    private static final int MAX_POLLS = 500;
+    /** The status follows once the engine has copied all of the output. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final CriContainerClient containers;
     private final CriSandboxClient sandboxes;
@@ -32,8 +33,10 @@ final class ExitStatusPoller {
     /** Returns once the engine's status shows the exit, or the engine fails. */
     void await(String id) {
         try {
-            for (int i = 0; i < MAX_POLLS && !hasExited(id); i++) {
-                Thread.sleep(POLLS.after(i));
+            var deadline = Deadline.in(TIMEOUT);
+            int polls = 0;
+            while (!hasExited(id) && deadline.pause(POLLS.after(polls))) {
+                polls++;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.docker;
 
 import com.github.dockerjava.api.command.InspectExecResponse;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.slf4j.Logger;
@@ -22,7 +23,7 @@ final class ExecProcessKiller {
     private static final Logger LOG = LoggerFactory.getLogger(ExecProcessKiller.class);
 
     /** The limit on polls for the command's process, which may start late on a loaded host. */
-    private static final int MAX_POLLS = 100;
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -48,8 +49,8 @@ final class ExecProcessKiller {
     private static InspectExecResponse awaitStart(DockerEngineClient engine, String exec)
             throws InterruptedException {
         var state = engine.commands().inspectExecCmd(exec).exec();
-        for (int i = 0; i < MAX_POLLS && isPending(state); i++) {
-            Thread.sleep(POLL_INTERVAL);
+        var deadline = Deadline.in(START_TIMEOUT);
+        while (isPending(state) && deadline.pause(POLL_INTERVAL)) {
             state = engine.commands().inspectExecCmd(exec).exec();
         }
         return state;

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.CpuQuota;
@@ -123,13 +124,12 @@ final class ContainerdProcess {
     }
 
     private void awaitService(Process process) throws IOException, InterruptedException {
-        var deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        var deadline = Deadline.in(START_TIMEOUT);
         while (!isListening()) {
-            if (!process.isAlive() || System.nanoTime() > deadline) {
+            if (!process.isAlive() || !deadline.pause(POLL_INTERVAL)) {
                 process.destroyForcibly();
                 throw EngineSetupErrors.unavailable("containerd does not start: " + lastLogLine());
             }
-            Thread.sleep(POLL_INTERVAL);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.Program;
@@ -216,10 +217,7 @@ public final class EngineUpdater {
         progress.accept("restarting containerd; containers keep running");
         var environment = ContainerdProcess.environment(running.get());
         process.stop();
-        long deadline = System.nanoTime() + SUPERVISOR_GRACE.toNanos();
-        while (!process.isListening() && System.nanoTime() - deadline < 0) {
-            Thread.sleep(POLL);
-        }
+        Deadline.in(SUPERVISOR_GRACE).await(POLL, process::isListening);
         try (var lock = DirectoryLock.acquire(directory)) {
             if (!process.isListening()) {
                 startOrRollBack(process, environment);

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
@@ -113,12 +114,11 @@ public final class LocalImageImporter {
             importer.rename(ImageReference.qualified(copied.firstTag()), reference);
         }
         var id = copied.firstId();
-        long deadline = System.nanoTime() + VISIBLE_TIMEOUT.toNanos();
+        var deadline = Deadline.in(VISIBLE_TIMEOUT);
         while (!names(reference, id)) {
-            if (System.nanoTime() > deadline) {
+            if (!deadline.pause(Duration.ofMillis(20))) {
                 throw failure(reference, "containerd does not list it");
             }
-            Thread.sleep(20);
         }
         Files.createDirectories(records);
         Files.writeString(record, id);

@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.log.ReplicatedLogException;
 
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,7 @@ final class AppliedIndexTracker {
         waiting++;
         try {
             while (index < target) {
-                long left = deadline.nanosLeft();
+                long left = deadline.remaining().toNanos();
                 if (left <= 0) {
                     throw ReplicatedLogException.timeout(null);
                 }

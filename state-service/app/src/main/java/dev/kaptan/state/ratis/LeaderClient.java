@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.log.ReplicatedLogException;
 
@@ -68,7 +69,7 @@ final class LeaderClient {
                 if (!retryable.test(e)) {
                     throw e;
                 }
-                deadline.pauseOrThrow(raft.preferNoLeader(e));
+                RaftCalls.pauseOrThrow(deadline, raft.preferNoLeader(e));
             }
         }
     }
@@ -78,7 +79,8 @@ final class LeaderClient {
         if (leader == null) {
             throw ReplicatedLogException.noLeader(null);
         }
-        var timeout = Duration.ofMillis(deadline.millisLeft());
-        return PeerResponseCodec.read(deadline.await(call(leader, call, content, timeout)));
+        var timeout = RaftCalls.timeout(deadline);
+        return PeerResponseCodec.read(
+                RaftCalls.await(deadline, call(leader, call, content, timeout)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.state.log.ReplicatedLogException;
 
@@ -7,7 +8,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -44,7 +44,7 @@ final class Proposer<R> {
      * not append it, in which case it may be proposed again.
      */
     Proposal.@Nullable ApplyResult<R> append(byte[] entry, RaftPeerId leader, Deadline deadline) {
-        return deadline.await(submit(entry, leader, deadline));
+        return RaftCalls.await(deadline, submit(entry, leader, deadline));
     }
 
     /** Like {@link #append}, but returns a future immediately. */
@@ -89,11 +89,7 @@ final class Proposer<R> {
         }
         var content = PeerCallHandler.proposal(proposals.proposer(), proposal.callId(), entry);
         return leaderClient
-                .call(
-                        leader,
-                        PeerCallType.PROPOSE,
-                        content,
-                        Duration.ofMillis(deadline.millisLeft()))
+                .call(leader, PeerCallType.PROPOSE, content, RaftCalls.timeout(deadline))
                 .handle(Proposer::outcome);
     }
 
@@ -116,7 +112,8 @@ final class Proposer<R> {
                 if (adapter.appliedTerm() > proposal.term()) {
                     proposal.failWithLeaderLost();
                 } else {
-                    proposal.deadline().pauseOrThrow(ReplicatedLogException.timeout(null));
+                    RaftCalls.pauseOrThrow(
+                            proposal.deadline(), ReplicatedLogException.timeout(null));
                 }
             }
         } catch (ReplicatedLogException e) {

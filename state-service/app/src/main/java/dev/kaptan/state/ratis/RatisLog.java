@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.concurrent.CoalescedCall;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
@@ -26,10 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/**
- * A replicated log backed by a Ratis group member. An entry is committed once a majority has synced
- * it to disk.
- */
+/** A replicated log on a Ratis group. An entry is committed once a majority has synced it. */
 public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);

@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
 import dev.kaptan.state.log.LogStatus;

@@ -1,5 +1,7 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
+
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
@@ -10,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +65,10 @@ final class RatisThreadGroup {
         stopWriterOnceClosed(division.getRaftLog());
         division.close();
         try {
-            awaitCondition(() -> division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
+            Deadline.in(TIMEOUT)
+                    .await(
+                            POLL_INTERVAL,
+                            () -> division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -102,7 +106,7 @@ final class RatisThreadGroup {
 
     private static void interruptIdle(List<Thread> writers, RaftLog log) {
         try {
-            if (!awaitCondition(() -> !log.isOpened())) {
+            if (!Deadline.in(TIMEOUT).await(POLL_INTERVAL, () -> !log.isOpened())) {
                 return;
             }
             // Wait briefly: the log reports itself closed just before it tells its writer to stop.
@@ -113,18 +117,6 @@ final class RatisThreadGroup {
         writers.stream()
                 .filter(appender -> appender.getState() == Thread.State.TIMED_WAITING)
                 .forEach(Thread::interrupt);
-    }
-
-    /** Polls the condition for at most {@link #TIMEOUT} and returns whether it became true. */
-    private static boolean awaitCondition(BooleanSupplier condition) throws InterruptedException {
-        long begin = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
-                return false;
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
-        return true;
     }
 
     private List<Thread> named(String suffix) {

@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.concurrent.CoalescedCall;
 import dev.kaptan.state.log.ReplicatedLogException;
 
@@ -77,11 +78,11 @@ final class ReadBarrier {
         while (true) {
             requireOperational.run();
             try {
-                long index = deadline.await(readIndex());
+                long index = RaftCalls.await(deadline, readIndex());
                 indexTracker.await(index, deadline);
                 return;
             } catch (ReplicatedLogException e) {
-                deadline.pauseOrThrow(raft.preferNoLeader(e));
+                RaftCalls.pauseOrThrow(deadline, raft.preferNoLeader(e));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.log.ReplicatedLogException;
 
 import java.time.Duration;
@@ -104,7 +105,7 @@ final class RetryingAppender<R> {
                     return value(response);
                 }
             }
-            deadline.pauseOrThrow(ReplicatedLogException.noLeader(null));
+            RaftCalls.pauseOrThrow(deadline, ReplicatedLogException.noLeader(null));
         }
     }
 

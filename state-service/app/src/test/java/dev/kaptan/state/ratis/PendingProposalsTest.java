@@ -1,4 +1,5 @@
 package dev.kaptan.state.ratis;
+import dev.kaptan.helpers.time.Deadline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
 package dev.kaptan.state.postgres;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.slf4j.Logger;
@@ -29,7 +30,7 @@ final class DatabaseRetry {
 
     /** Runs the work with retries. It must have no effect if it throws a database exception. */
     <T> T withRetries(Supplier<T> work) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.in(timeout);
         for (; ; ) {
             requireOpen();
             try {
@@ -37,7 +38,7 @@ final class DatabaseRetry {
                 exhausted = false;
                 return result;
             } catch (DataAccessException | TransactionException e) {
-                if (exhausted || System.nanoTime() - deadline > 0) {
+                if (exhausted || deadline.isExpired()) {
                     throw giveUp(e);
                 }
                 pause();

@@ -61,7 +61,7 @@ class DatabaseLossIT {
             for (var writer : writers) {
                 writer.get();
             }
-            InstancesIT.await(() -> canRead(a) && canRead(b));
+            Polling.await("the condition").until(() -> canRead(a) && canRead(b));
             assertHistory(a, atA, b, atB);
         }
     }
@@ -83,9 +83,9 @@ class DatabaseLossIT {
                     .isThrownBy(() -> a.leases().remainingSeconds(1));
             assertThat(a.leases().expired()).isEmpty();
             assertThat(TestStoreInstance.entries(a.store().readLocally(), "k")).hasSize(1);
-            InstancesIT.await(() -> a.log().status().leader() == 0);
+            Polling.await("the condition").until(() -> a.log().status().leader() == 0);
             server.restart();
-            InstancesIT.await(() -> a.log().status().isLeader());
+            Polling.await("the condition").until(() -> a.log().status().isLeader());
             long revision = a.put("k", "3");
             assertThat(a.store().read().revision()).isEqualTo(revision);
         }
@@ -134,8 +134,9 @@ class DatabaseLossIT {
         }
         assertThat(present).containsAll(acknowledged.keySet());
         assertThat(rejected).isNotEmpty().noneMatch(present::contains);
-        InstancesIT.await(
-                () -> atA.seen().size() == present.size() && atB.seen().size() == present.size());
+        Polling.await("the condition")
+                .until(() ->
+                        atA.seen().size() == present.size() && atB.seen().size() == present.size());
         assertThat(atA.seen()).isEqualTo(atB.seen()).doesNotHaveDuplicates();
         assertThat(b.content()).isEqualTo(a.content());
     }

@@ -29,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -55,7 +54,9 @@ class InstancesIT {
         try (var atA = new EventCollector(a);
                 var atB = new EventCollector(b)) {
             inParallel(() -> putMany(a, "a"), () -> putMany(b, "b"), () -> putMany(b, "c"));
-            await(() -> atA.seen().size() == 3 * WRITES && atB.seen().size() == 3 * WRITES);
+            Polling.await("the condition")
+                    .until(() ->
+                            atA.seen().size() == 3 * WRITES && atB.seen().size() == 3 * WRITES);
             assertThat(atA.seen()).isEqualTo(atB.seen());
             assertThat(atA.seen().stream().map(each -> Long.parseLong(each.split(" ")[0])))
                     .containsExactlyElementsOf(
@@ -94,7 +95,7 @@ class InstancesIT {
                                 + UUID.randomUUID()
                                 + "', 3, 0 FROM batch ORDER BY index DESC LIMIT 1");
             }
-            await(() -> eventCollector.seen().size() == 2);
+            Polling.await("the condition").until(() -> eventCollector.seen().size() == 2);
             assertThat(eventCollector.seen()).containsExactly("2 k=1", "3 k=unannounced");
         }
     }
@@ -109,7 +110,8 @@ class InstancesIT {
         }
         assertThat(TestStoreInstance.entries(starting.getFirst().store().read(), "from/"))
                 .hasSize(4);
-        await(() -> starting.getFirst().log().status().members().size() == 4);
+        Polling.await("the condition")
+                .until(() -> starting.getFirst().log().status().members().size() == 4);
     }
 
     @Test
@@ -121,7 +123,7 @@ class InstancesIT {
         assertThat(b.log().status().leader()).isEqualTo(a.log().status().self().id());
         long term = a.log().term();
         a.close();
-        await(() -> b.log().status().isLeader());
+        Polling.await("the condition").until(() -> b.log().status().isLeader());
         assertThat(b.log().term()).isGreaterThan(term);
     }
 
@@ -145,7 +147,7 @@ class InstancesIT {
 
             var next = start(successor);
 
-            await(() -> next.log().status().isLeader());
+            Polling.await("the condition").until(() -> next.log().status().isLeader());
             next.put("/key", "next");
         }
     }
@@ -160,8 +162,8 @@ class InstancesIT {
                 terminateSession("b");
                 b.put("l", "" + round);
             }
-            await(() -> eventCollector.seen().size() == 10);
-            await(() -> b.log().status().leader() != 0);
+            Polling.await("the condition").until(() -> eventCollector.seen().size() == 10);
+            Polling.await("the condition").until(() -> b.log().status().leader() != 0);
         }
     }
 
@@ -177,7 +179,7 @@ class InstancesIT {
             assertThat(leader.leases().expired()).isEmpty();
         }
         assertThat(leader.leases().remainingSeconds(7)).isBetween(0L, 5L);
-        await(() -> leader.leases().expired().equals(List.of(7L)));
+        Polling.await("the condition").until(() -> leader.leases().expired().equals(List.of(7L)));
         assertThat(other.leases().keepAlive(7)).as("it is over").isNull();
         leader.store().execute(new StoreCommand.LeaseRevoke(7));
         assertThat(TestStoreInstance.entries(other.store().read(), "leased")).isEmpty();
@@ -327,9 +329,5 @@ class InstancesIT {
             }
         }
         return results;
-    }
-
-    static void await(BooleanSupplier condition) {
-        Polling.await("the condition").until(condition::getAsBoolean);
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.benchmarks.servers;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkDeployments;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.time.Deadline;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -129,12 +130,8 @@ final class RunningCluster implements AutoCloseable {
 
     static void await(String what, Duration interval, BooleanSupplier condition)
             throws InterruptedException {
-        long begin = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (secondsSince(begin) > TIMEOUT.toSeconds()) {
-                throw new IllegalStateException("timed out waiting for " + what);
-            }
-            Thread.sleep(interval);
+        if (!Deadline.in(TIMEOUT).await(interval, condition)) {
+            throw new IllegalStateException("timed out waiting for " + what);
         }
     }
 

@@ -21,6 +21,7 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.CpuQuota;
@@ -48,8 +49,7 @@ public final class InMemoryApiServer implements AutoCloseable {
     /** The issuer of ServiceAccount tokens, unless the settings have keys. */
     public static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
 
-    private static final long READY_TIMEOUT_NANOS =
-            CpuQuota.stretch(Duration.ofMinutes(1)).toNanos();
+    private static final Duration READY_TIMEOUT = CpuQuota.stretch(Duration.ofMinutes(1));
     private static final long READY_POLL_NANOS = 100_000;
 
     private final ApiServer engine;
@@ -155,9 +155,9 @@ public final class InMemoryApiServer implements AutoCloseable {
     }
 
     private void awaitReadiness() {
-        long end = System.nanoTime() + READY_TIMEOUT_NANOS;
+        var deadline = Deadline.in(READY_TIMEOUT);
         while (!engine.readiness().stream().allMatch(HealthCheck::passed)) {
-            if (System.nanoTime() > end) {
+            if (deadline.isExpired()) {
                 throw new IllegalStateException("not ready in time: " + engine.readiness());
             }
             LockSupport.parkNanos(READY_POLL_NANOS);

@@ -9,6 +9,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.RestartPolicy;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.DockerSettings;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -218,15 +220,15 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         removeContainer(false);
         engine.callIfPresent(docker -> docker.removeVolumeCmd(name).exec());
         // The containers that published its ports leave the network by themselves.
-        for (int attempt = 1; ; attempt++) {
+        var deadline = Deadline.in(Duration.ofSeconds(20));
+        while (true) {
             try {
                 engine.callIfPresent(docker -> docker.removeNetworkCmd(name).exec());
                 return;
             } catch (ContainerRuntimeException inUse) {
-                if (attempt == 100) {
+                if (!deadline.pause(Duration.ofMillis(200))) {
                     throw inUse;
                 }
-                Thread.sleep(200);
             }
         }
     }

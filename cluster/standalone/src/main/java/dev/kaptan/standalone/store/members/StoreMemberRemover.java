@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.store.members;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.store.members.StoreMembershipClient.Member;
 
 import java.net.URI;
@@ -36,16 +37,15 @@ public final class StoreMemberRemover {
      * @throws MembershipRequestException with the last rejection
      */
     public void remove(String host, Duration timeout) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.in(timeout);
         while (true) {
             try {
                 removeFrom(host);
                 return;
             } catch (MembershipRequestException rejected) {
-                if (System.nanoTime() - end >= 0) {
+                if (!deadline.pause(RETRY_INTERVAL)) {
                     throw rejected;
                 }
-                Thread.sleep(RETRY_INTERVAL);
             }
         }
     }

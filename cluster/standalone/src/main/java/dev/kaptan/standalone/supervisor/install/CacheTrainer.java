@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor.install;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.platform.Platform;
@@ -26,7 +27,8 @@ public record CacheTrainer(Installation installation) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    private static final int MAX_POLLS = 500;
+
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     /** The file that a training run writes, in its working directory. */
     private static final String OUTPUT = "cache";
@@ -221,7 +223,8 @@ public record CacheTrainer(Installation installation) {
     private static void discard(Path directory) throws IOException, InterruptedException {
         var argument = " " + directoryArgument(directory) + " ";
         var killed = new ArrayList<ProcessHandle>();
-        for (int i = 0; i < MAX_POLLS; i++) {
+        var deadline = Deadline.in(KILL_TIMEOUT);
+        do {
             killed.removeIf(process -> process.info().commandLine().isEmpty()); // also zombies
             ProcessHandle.allProcesses()
                     .filter(process -> process.info().commandLine().orElse("").contains(argument))
@@ -229,11 +232,7 @@ public record CacheTrainer(Installation installation) {
                     .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
                     .forEach(killed::add);
             killed.removeIf(process -> !process.destroyForcibly());
-            if (killed.isEmpty()) {
-                break;
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
+        } while (!killed.isEmpty() && deadline.pause(POLL_INTERVAL));
         FileTrees.delete(directory);
     }
 }

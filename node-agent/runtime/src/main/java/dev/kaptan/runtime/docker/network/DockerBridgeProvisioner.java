@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.Network;
 
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.http.DockerErrorMessages;
 
@@ -28,7 +29,7 @@ public final class DockerBridgeProvisioner {
     private static final String LABEL = "dev.kaptan.network";
 
     /** The limit on polls for a network that another agent is creating; ten seconds in total. */
-    private static final int MAX_POLLS = 100;
+    private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -77,13 +78,13 @@ public final class DockerBridgeProvisioner {
      */
     private Network awaitConcurrentCreation(
             NetworkSettings.SharedNetwork desired, DockerException rejection) {
-        for (int i = 0; i < MAX_POLLS; i++) {
+        var deadline = Deadline.in(CREATION_TIMEOUT);
+        do {
             Network created = find(desired.name());
             if (created != null) {
                 return created;
             }
-            pause();
-        }
+        } while (pause(deadline));
         throw failure(
                 ("network %s with subnet %s cannot be created, another network may have these"
                                 + " addresses: %s")
@@ -93,9 +94,9 @@ public final class DockerBridgeProvisioner {
                                 DockerErrorMessages.message(rejection)));
     }
 
-    private static void pause() {
+    private static boolean pause(Deadline deadline) {
         try {
-            Thread.sleep(POLL_INTERVAL);
+            return deadline.pause(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("interrupted while waiting for the network");

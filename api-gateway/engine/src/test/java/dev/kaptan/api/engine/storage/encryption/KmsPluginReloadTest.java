@@ -99,25 +99,18 @@ class KmsPluginReloadTest {
         return EncryptionConfigEditor.keyNameOf(values.seal("secrets", KEY, PLAIN));
     }
 
-    private interface AwaitedCondition {
-        boolean isMet();
-    }
-
-    private static void await(AwaitedCondition awaitedCondition) {
-        Polling.await("the reload").until(awaitedCondition::isMet);
-    }
-
     @Test
     void keepsThePreviousConfigUntilTheNewPluginResponds() throws Exception {
         plugin("second").failure = "no such socket";
         name("second");
-        await(() -> {
-            assertThat(writer()).isEqualTo("kms/first");
-            return rejected.get() > 0;
-        });
+        Polling.await("the reload")
+                .until(() -> {
+                    assertThat(writer()).isEqualTo("kms/first");
+                    return rejected.get() > 0;
+                });
         assertThat(writer()).isEqualTo("kms/first");
         plugin("second").failure = "";
-        await(() -> writer().equals("kms/second"));
+        Polling.await("the reload").until(() -> writer().equals("kms/second"));
         assertThat(rejected).as("complaints about the same").hasValue(1);
     }
 

@@ -2,9 +2,11 @@ package dev.kaptan.api.engine.server.flowcontrol.queueset;
 
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.RequestClassification;
+import dev.kaptan.helpers.time.Deadline;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -101,9 +103,9 @@ public final class FlowControlGate {
      */
     public boolean await(SeatTicket ticket, long nanos) throws InterruptedException {
         ticket.thread = Thread.currentThread();
-        long end = System.nanoTime() + nanos;
+        var deadline = Deadline.in(Duration.ofNanos(nanos));
         while (!ticket.mayRun()) {
-            long left = end - System.nanoTime();
+            long left = deadline.remaining().toNanos();
             if (left <= 0) {
                 return !cancelIfWaiting(ticket);
             }

@@ -1,5 +1,6 @@
 package dev.kaptan.state.ratis;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLogException;
 
@@ -11,34 +12,23 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The {@link System#nanoTime} instant at which a call times out. */
-record Deadline(long nanos) {
+/** Waits for the calls to Ratis, and turns their failures into those of the log. */
+final class RaftCalls {
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private static final long PAUSE_MILLIS = 20;
-
-    static Deadline in(Duration duration) {
-        return new Deadline(System.nanoTime() + duration.toNanos());
-    }
-
-    long nanosLeft() {
-        return nanos - System.nanoTime();
-    }
-
-    long millisLeft() {
-        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanosLeft()));
-    }
-
-    boolean isExpired() {
-        return nanosLeft() <= 0;
-    }
+    private RaftCalls() {}
 
     /**
-     * Waits for the future until this deadline. Every failure, including a timeout, is thrown as a
-     * {@link ReplicatedLogException}.
+     * Returns the time that is left, but at least a millisecond, because zero means none to Ratis.
      */
-    <T> T await(Future<T> future) {
+    static Duration timeout(Deadline deadline) {
+        return Duration.ofMillis(Math.max(1, deadline.remaining().toMillis()));
+    }
+
+    /** Throws every failure, including a timeout, as a {@link ReplicatedLogException}. */
+    static <T> T await(Deadline deadline, Future<T> future) {
         try {
-            return future.get(millisLeft(), TimeUnit.MILLISECONDS);
+            return future.get(timeout(deadline).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw translate(e.getCause());
         } catch (TimeoutException e) {
@@ -50,12 +40,11 @@ record Deadline(long nanos) {
     }
 
     /** Sleeps before a retry, or throws {@code otherwise} if the deadline has passed. */
-    void pauseOrThrow(ReplicatedLogException otherwise) {
-        if (isExpired()) {
-            throw otherwise;
-        }
+    static void pauseOrThrow(Deadline deadline, ReplicatedLogException otherwise) {
         try {
-            Thread.sleep(Math.min(PAUSE_MILLIS, millisLeft()));
+            if (!deadline.pause(PAUSE)) {
+                throw otherwise;
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ReplicatedLogException.timeout(e);
