@@ -336,13 +336,15 @@ final class RehearsalRun implements AutoCloseable {
                                             || manifest.source().equals(Transition.CRD_FOLDER));
                         });
         var replaced = exercise(true);
-        // Nearly every cluster provisions volumes, so that needs no warning.
+        // Nearly every cluster provisions volumes, so that needs no warning. Nor does an API that
+// the rest of the repository uses.
         var added = new LinkedHashMap<ObjectRef, List<String>>();
         cluster.assumptions()
                 .forEach((text, object) -> {
                     if (!assumed.contains(text)
                             && !manifests.isEmpty()
-                            && !object.is("StorageClass")) {
+                            && !object.is("StorageClass")
+&& !(object.isCustom() && plan.setup().provided().contains(object.group()))) {
                         added.computeIfAbsent(object, any -> new ArrayList<>()).add(text);
                     }
                 });

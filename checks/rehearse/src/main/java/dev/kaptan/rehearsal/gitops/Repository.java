@@ -201,8 +201,8 @@ final class Repository {
     }
 
     /**
-     * Returns the names of the objects that Pods can use, and of those that a custom resource has
-     * an operator create.
+     * Returns the names of the objects that Pods can use, of those that a custom resource has an
+     * operator create, and of the API groups of those resources.
      */
     Set<String> providedNames() {
         var names = new HashSet<String>();
@@ -218,7 +218,8 @@ final class Repository {
                             && GitOpsKinds.of(ref) == null
                             && !ref.group().equals("kustomize.config.k8s.io")) {
                         names.add(ref.name());
-                        ObjectFields.of(object)
+names.add(ref.group());
+ObjectFields.of(object)
                                 .forEach((path, value) -> {
                                     if (path.matches("(?i)spec\\..*(secretName|target\\.name)")) {
                                         names.add(value.replace("\"", ""));

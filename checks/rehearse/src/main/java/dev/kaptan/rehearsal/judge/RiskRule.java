@@ -62,8 +62,19 @@ final class RiskRule {
                                                                 + each)
                                                 .toList(),
                                         "Check that your clusters have it, and then add it with"
-                                                + " --setup.")));
+                                                + " --setup.").warningIf(!needsNewApi(object, upgrade))));
         return warnings;
+    }
+
+    /**
+     * Returns whether the chart, unasked, creates an object of another project's API that the old
+     * version did not use. A chart that checks for the API does not render that object.
+     */
+    private static boolean needsNewApi(ObjectRef object, Transition upgrade) {
+        return object.isCustom()
+                && upgrade.provenance().author() == Provenance.Author.CHART
+                && upgrade.before().state().ofKind(ObjectRef.CRD).stream()
+                        .noneMatch(crd -> Json.text(crd, "spec", "group").equals(object.group()));
     }
 
     /** A hook may have been deleted after its last run. */

@@ -251,6 +251,22 @@ class SeverityTest extends WrittenHistory {
         assertHeading(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "CHART, other.example, never-ready Fan/a",
+        "USER, other.example, never-ready Fan/a?",
+        "CHART, example.com, never-ready Fan/a?"
+    })
+    void aChartMustNotBeginToNeedAnotherProjectsApi(Provenance.Author author, String group, String expected) {
+        var fan = object(group + "/v1", "Fan", "a", "spec: {}");
+        given(crdOf("lamps"));
+        write(fan);
+        provenance = Provenance.by(author);
+        assumptions = Map.of(ObjectRef.of(fan), List.of("The kind Fan exists."));
+
+        assertHeading(expected);
+    }
+
     private static ObjectNode crdOf(String plural) {
         return object(
                 "apiextensions.k8s.io/v1",

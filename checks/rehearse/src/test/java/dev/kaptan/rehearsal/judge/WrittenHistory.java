@@ -35,6 +35,7 @@ abstract class WrittenHistory {
     final List<ObjectNode> crdFolder = new ArrayList<>();
 
     Provenance provenance = Provenance.UNKNOWN;
+    Map<ObjectRef, List<String>> assumptions = Map.of();
 
     static ObjectNode object(String apiVersion, String kind, String name, String fields) {
         var object =
@@ -139,8 +140,8 @@ abstract class WrittenHistory {
                                 new Transition.Attempt(rejections.isEmpty(), rejections),
                                 next,
                                 new ClusterState(objects.values(), Map.of()),
-                                Map.of(),
-                                provenance,
+                                assumptions,
+provenance,
                                 hasOperator))
                 .stream()
                 .map(each ->
