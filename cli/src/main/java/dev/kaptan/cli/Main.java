@@ -1,8 +1,8 @@
 package dev.kaptan.cli;
 
-import dev.kaptan.cli.command.ErrorMessageFormatter;
 import dev.kaptan.cli.command.KaptanCommand;
 import dev.kaptan.cli.command.KubectlCommand;
+import dev.kaptan.service.CommandErrors;
 import dev.kaptan.service.JvmDnsCacheSettings;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
@@ -31,8 +31,8 @@ public final class Main {
     private static int kubectl(List<String> arguments) throws InterruptedException {
         try {
             return KubectlCommand.run(arguments);
-        } catch (IOException | IllegalArgumentException e) {
-            System.err.println(ErrorMessageFormatter.of(e));
+        } catch (IOException | RuntimeException e) {
+            CommandErrors.print(e);
             return 1;
         }
     }

@@ -9,6 +9,7 @@ import dev.kaptan.gateway.audit.AuditSettings;
 import dev.kaptan.gateway.etcd.EtcdEndpoints;
 import dev.kaptan.gateway.login.LoginProperties;
 import dev.kaptan.gateway.oidc.OidcSettings;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -94,7 +95,7 @@ public record GatewayProperties(
                 "the path of the key that signs service account tokens (PEM)");
         release(kubernetesVersion);
         if (oidc != null && authenticationConfig != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "kaptan.gateway.authentication-config and kaptan.gateway.oidc.* are mutually"
                             + " exclusive: put the provider into the file");
         }
@@ -108,7 +109,7 @@ public record GatewayProperties(
         try {
             return version == null ? KubernetesRelease.DEFAULT : KubernetesRelease.parse(version);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "kaptan.gateway.kubernetes-version: " + e.getMessage(), e);
         }
     }
@@ -153,7 +154,7 @@ public record GatewayProperties(
             try {
                 return LevelVersion.parse(text);
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "kaptan.gateway.pod-security.%s: %s".formatted(mode, e.getMessage()), e);
             }
         }
@@ -377,7 +378,7 @@ public record GatewayProperties(
             for (String each : requiredClaim) {
                 int equals = each.indexOf('=');
                 if (equals < 1) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "kaptan.gateway.oidc.required-claim must be claim=value, not " + each);
                 }
                 claims.put(each.substring(0, equals), each.substring(equals + 1));
@@ -400,7 +401,7 @@ public record GatewayProperties(
         public AuthenticationTokenWebhook {
             PropertyChecks.requireFile("authentication-token-webhook.config-file", configFile);
             if (!version.equals("v1") && !version.equals("v1beta1")) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "kaptan.gateway.authentication-token-webhook.version must be v1 or v1beta1,"
                                 + " not "
                                 + version);
@@ -451,7 +452,7 @@ public record GatewayProperties(
             @DefaultValue("0s") Duration delayDuration, @DefaultValue("5s") Duration timeout) {
         public Shutdown {
             if (delayDuration.isNegative()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "kaptan.gateway.shutdown.delay-duration must not be negative");
             }
             PropertyChecks.requirePositive("shutdown.timeout", timeout.toMillis());

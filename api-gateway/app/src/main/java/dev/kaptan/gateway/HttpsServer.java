@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.gateway.engine.EngineStarter;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.http.SecondaryAddressListener;
 
@@ -57,7 +58,7 @@ final class HttpsServer {
                     new ListenAddress(address.address().getHostAddress(), address.port()), tls);
         } catch (UncheckedIOException e) {
             if (RootCause.message(e).toLowerCase(Locale.ROOT).contains("in use")) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "port "
                                 + address.port()
                                 + " is in use: stop the process that listens on it, or set"

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Files;
@@ -17,7 +19,7 @@ final class PropertyChecks {
 
     static void requireValue(String property, @Nullable Object value, String what) {
         if (value == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     PREFIX + property + " is missing: set it to " + what);
         }
     }
@@ -25,14 +27,14 @@ final class PropertyChecks {
     static void requireFile(String property, @Nullable Path path) {
         requireValue(property, path, "the path of a PEM file");
         if (path != null && !Files.isReadable(path)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     PREFIX + property + ": cannot read '" + path + "', set it to a readable file");
         }
     }
 
     static void requirePositive(String property, Number value) {
         if (!(value.doubleValue() > 0)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     PREFIX + property + " must be greater than 0, not " + value);
         }
     }

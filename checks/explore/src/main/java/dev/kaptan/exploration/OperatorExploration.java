@@ -2,6 +2,7 @@ package dev.kaptan.exploration;
 
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.memory.RealNodes;
 import dev.kaptan.exploration.judge.RunFailure;
@@ -18,6 +19,7 @@ import dev.kaptan.exploration.property.Subject;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.ExplorationReport;
 import dev.kaptan.exploration.run.Explorer;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.process.OutputTail;
 import dev.kaptan.observation.report.Baseline;
@@ -84,7 +86,7 @@ public record OperatorExploration(
      *
      * @param interrupted ends the exploration early, with the results so far
      * @param replayCommand returns the command that repeats the check with the given ID
-     * @throws IllegalArgumentException if a manifest is rejected, or the operator does not get
+     * @throws UserException if a manifest is rejected, or the operator does not get
      *     through the first scenario; the message ends with its last output
      */
     public ExplorationReport run(
@@ -218,7 +220,7 @@ public record OperatorExploration(
             while (!run.isDone()) {
                 if (isStopped.getAsBoolean()) {
                     executor.shutdownNow();
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "the exploration was stopped before its first run had ended");
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -242,6 +244,6 @@ public record OperatorExploration(
                             ? "It printed nothing."
                             : "Its last output:\n" + OutputTail.lastLines(printed));
         }
-        throw new IllegalArgumentException(String.join("\n", lines), failure);
+        throw new UserException(String.join("\n", lines), failure);
     }
 }

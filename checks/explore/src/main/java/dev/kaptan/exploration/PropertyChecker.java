@@ -10,6 +10,7 @@ import dev.kaptan.exploration.property.PropertyRules;
 import dev.kaptan.exploration.property.Subject;
 import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.run.Explorer;
+import dev.kaptan.helpers.UserException;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -58,7 +60,7 @@ public final class PropertyChecker {
      * Returns the selected checks of a property. Those without {@link Property#hasOwnRuns} depend
      * on the checks that have run before.
      *
-     * @throws IllegalArgumentException if the check to replay does not exist
+     * @throws UserException if the check to replay does not exist
      */
     public List<Check> checks(Property property) {
         var all = decide(property.id(), judge -> rules.checks(property, judge));

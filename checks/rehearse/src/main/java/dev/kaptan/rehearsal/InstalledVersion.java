@@ -3,6 +3,7 @@ package dev.kaptan.rehearsal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
 import dev.kaptan.rehearsal.cluster.RehearsalCluster;
@@ -147,7 +148,7 @@ final class InstalledVersion {
                         .distinct()
                         .toList();
         if (!others.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the cluster has no deployed release %s in the namespace %s; name one: %s"
                             .formatted(
                                     settings.release(),

@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.Poller;
 import dev.kaptan.observation.manifest.Manifest;
@@ -70,7 +71,7 @@ final class Installer {
     /**
      * Installs a version, or upgrades to it.
      *
-     * @throws IllegalArgumentException if a chart does not render, or the tool fails for a reason
+     * @throws UserException if a chart does not render, or the tool fails for a reason
      *     of its own
      */
     Result apply(Version version) throws IOException, InterruptedException {
@@ -242,7 +243,7 @@ final class Installer {
             if (output != null
                     && rejections.isEmpty()
                     && (applied.isEmpty() || !output.refusesValues())) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "%s does not render: %s".formatted(chart.label(), output.error()), failed);
             }
             return applied;
@@ -260,7 +261,7 @@ final class Installer {
                     error,
                     List.of());
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "%s cannot be applied: %s".formatted(version.label(), error));
     }
 
@@ -309,7 +310,7 @@ final class Installer {
             if (working) {
                 toolActiveAt = poller.instant();
             } else if (poller.instant().isAfter(toolActiveAt.plus(TIMEOUT))) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "%s has done nothing for %s; leave out options such as --wait"
                                 .formatted(program, GoDuration.format(TIMEOUT)));
             }

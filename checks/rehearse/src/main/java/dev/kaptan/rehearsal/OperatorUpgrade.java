@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.process.Sandbox;
 
@@ -17,12 +18,12 @@ public record OperatorUpgrade(
         String oldCommand, String newCommand, List<Manifest> samples, Duration quietPeriod) {
 
     /**
-     * @throws IllegalArgumentException if a command names the user's own kubeconfig
+     * @throws UserException if a command names the user's own kubeconfig
      */
     public OperatorUpgrade {
         Sandbox.requireNoOwnKubeconfig(List.of(oldCommand, newCommand));
         if (!quietPeriod.isPositive()) {
-            throw new IllegalArgumentException("the quiet period must be positive");
+            throw new UserException("the quiet period must be positive");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.observation.timeline.TimelineEntry;
@@ -95,7 +96,7 @@ final class RehearsalRun implements AutoCloseable {
      * Rehearses a plan on a new cluster.
      *
      * @param namesVersion whether an error names the Kubernetes version
-     * @throws IllegalArgumentException if there is nothing to judge, as when the old version does
+     * @throws UserException if there is nothing to judge, as when the old version does
      *     not install
      */
     static RehearsalReport.Run perform(
@@ -110,7 +111,7 @@ final class RehearsalRun implements AutoCloseable {
             return run.perform();
         } catch (IllegalArgumentException failure) {
             // Without the cause, whose message is not redacted.
-            throw new IllegalArgumentException(
+            throw new UserException(
                     (namesVersion ? "on Kubernetes " + release + ", " : "")
                             + secrets.redact(String.valueOf(failure.getMessage())));
         }
@@ -133,7 +134,7 @@ final class RehearsalRun implements AutoCloseable {
                         after -> provenance(plan.old(), next, manifests, after));
         var findings = judge(upgrade);
         if (!upgrade.attempt().succeeded() && findings.stream().allMatch(UpgradeFinding::warning)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the upgrade did not complete, for a reason that was there before: "
                             + String.join("; ", UpgradeJudge.unready(upgrade.after().state())));
         }
@@ -238,7 +239,7 @@ final class RehearsalRun implements AutoCloseable {
                 rejections.isEmpty()
                         ? String.join("; ", UpgradeJudge.unready(cluster.stateWithEvents()))
                         : rejections.getFirst().describe();
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "the old version, %s, does not install: %s%s"
                         .formatted(
                                 old.label(),
@@ -255,7 +256,7 @@ final class RehearsalRun implements AutoCloseable {
         Step step = old == null ? null : () -> installer.apply(old);
         if (plan.next() instanceof Version.Chart chart) {
             if (stored == null) {
-                throw new IllegalArgumentException("--rollback needs an old release to return to");
+                throw new UserException("--rollback needs an old release to return to");
             }
             var revision = Json.text(stored, "metadata", "labels", "version");
             step =

@@ -3,6 +3,7 @@ package dev.kaptan.rehearsal;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.cluster.intercept.ClientRequest;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.cluster.Poller;
 import dev.kaptan.observation.process.ClientProcesses;
 import dev.kaptan.observation.process.OutputTail;
@@ -73,7 +74,7 @@ final class RunningOperator implements AutoCloseable {
     /**
      * Returns once neither the operator nor the cluster does anything new.
      *
-     * @throws IllegalArgumentException if the operator exits, never connects or never finishes
+     * @throws UserException if the operator exits, never connects or never finishes
      */
     void settle() throws InterruptedException {
         awaitSilence();
@@ -142,9 +143,9 @@ final class RunningOperator implements AutoCloseable {
         }
     }
 
-    private IllegalArgumentException failure(String what) {
+    private UserException failure(String what) {
         var output = process.output();
-        return new IllegalArgumentException(
+        return new UserException(
                 "the %s %s%s"
                         .formatted(
                                 name,

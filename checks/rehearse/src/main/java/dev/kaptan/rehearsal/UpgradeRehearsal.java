@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal;
 
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
 import dev.kaptan.rehearsal.gitops.RepositoryChanges;
@@ -55,12 +56,12 @@ public record UpgradeRehearsal(
             List<Path> newValues) {
 
         /**
-         * @throws IllegalArgumentException if the number of names does not fit
+         * @throws UserException if the number of names does not fit
          */
         public Versions {
             names = List.copyOf(names);
             if (since != null && names.size() != 1) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--since takes one path, whose old version it reads from Git");
             }
         }
@@ -87,7 +88,7 @@ public record UpgradeRehearsal(
             }
             var exported = ManifestDocuments.read(from, from.toString());
             if (exported.isEmpty()) {
-                throw new IllegalArgumentException(from + " has no objects");
+                throw new UserException(from + " has no objects");
             }
             return new ClusterSetup(nodes, null, exported, objects, Set.of());
         }
@@ -104,11 +105,11 @@ public record UpgradeRehearsal(
     }
 
     /**
-     * @throws IllegalArgumentException if the number of versions does not fit the other arguments
+     * @throws UserException if the number of versions does not fit the other arguments
      */
     public UpgradeRehearsal {
         if (versions.names.size() > 2 || (versions.names.isEmpty() && operator == null)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "name the old and the new version, or only one to rehearse its install; Helm's"
                             + " options go after --");
         }
@@ -117,7 +118,7 @@ public record UpgradeRehearsal(
     /**
      * Runs the rehearsal. No process and no temporary file is left when it returns.
      *
-     * @throws IllegalArgumentException if it cannot judge, as when a chart does not render. In a
+     * @throws UserException if it cannot judge, as when a chart does not render. In a
      *     GitOps repository, such a release is left out instead
      */
     public RehearsalReport run(RehearsalReport.Policy policy)
@@ -136,7 +137,7 @@ public record UpgradeRehearsal(
                                 versions.oldValues,
                                 versions.newValues)
                         .anyMatch(each -> !each.isEmpty())) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "a GitOps repository has its own values: leave out --values and --set");
                 }
                 return new RehearsalReport(
@@ -220,7 +221,7 @@ public record UpgradeRehearsal(
         if (!(old instanceof Version.Chart)
                 && !(next instanceof Version.Chart)
                 && !(settings.values().isEmpty() && settings.assignments().isEmpty())) {
-            throw new IllegalArgumentException("--values and --set need a chart");
+            throw new UserException("--values and --set need a chart");
         }
         if (operator != null && old == null) {
             return new RehearsalRun.Plan(next, null, operator, setup, rollback, "", List.of());
@@ -230,7 +231,7 @@ public record UpgradeRehearsal(
                         ? old instanceof Version.Chart || (old == null && setup.isCopy())
                         : old != null && !(old instanceof Version.Chart);
         if (rollback && !reversible && (since == null || old != null)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--rollback needs an old version of the same type as the new one");
         }
         return new RehearsalRun.Plan(

@@ -8,6 +8,7 @@ import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ public final class AuditCommand implements Callable<Integer> {
             case "who-changed" -> whoChanged();
             case "unused-permissions" -> unusedPermissions();
             default ->
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "unknown audit command '"
                                     + subcommand
                                     + "': use who-changed KIND/NAME or unused-permissions USER");
@@ -147,7 +148,7 @@ public final class AuditCommand implements Callable<Integer> {
     private Path currentLog() throws IOException {
         Path file = log == null ? selector.cluster().layout().auditLog() : log;
         if (!Files.exists(file)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is no audit log "
                             + file
                             + ": put a policy in audit-policy.yaml in the data directory and"

@@ -3,6 +3,7 @@ package dev.kaptan.cli.audit;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.helpers.UserException;
 
 import tools.jackson.databind.JsonNode;
 
@@ -20,12 +21,12 @@ record AuditObjectRef(Set<String> resources, String namespace, String name) {
     /**
      * Parses a reference of the form {@code kind/name}.
      *
-     * @throws IllegalArgumentException if the text has another form
+     * @throws UserException if the text has another form
      */
     static AuditObjectRef of(String text, String namespace) {
         String[] parts = text.split("/", 2);
         if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'" + text + "' is not a valid object: use the form deployment/web");
         }
         String type = parts[0].toLowerCase(Locale.ROOT).split("\\.", 2)[0];

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.clusterfile;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public record ClusterFile(
      * @param name the value of {@code --name}, from which kind and k3d derive other names
      * @param flags those of the command line
      * @param environment the variables that k3d expands
-     * @throws IllegalArgumentException with a line for everything that is wrong or not supported
+     * @throws UserException with a line for everything that is wrong or not supported
      */
     public static ClusterFile read(
             Path file,
@@ -66,7 +67,7 @@ public record ClusterFile(
         }
         var report = root.report();
         if (!report.problems().isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "nothing was started, because of "
                             + file
                             + ":\n  "

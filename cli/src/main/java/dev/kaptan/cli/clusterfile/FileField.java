@@ -3,6 +3,7 @@ package dev.kaptan.cli.clusterfile;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.client.manifest.FieldLineLocator;
+import dev.kaptan.helpers.UserException;
 
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
@@ -40,7 +41,7 @@ record FileField(
             return new FileField(
                     parse(text), "", "", new FieldLineLocator(file, text, 0, "")::line, report);
         } catch (MalformedBodyException e) {
-            throw new IllegalArgumentException(file + " is not YAML: " + e.getMessage(), e);
+            throw new UserException(file + " is not YAML: " + e.getMessage(), e);
         }
     }
 

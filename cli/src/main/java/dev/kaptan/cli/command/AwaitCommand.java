@@ -4,6 +4,7 @@ import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.run.UiLoginLinkFactory;
@@ -59,7 +60,7 @@ public final class AwaitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (kubeconfig == null) {
-            throw new IllegalArgumentException("--kubeconfig is missing");
+            throw new UserException("--kubeconfig is missing");
         }
         var deadline = Deadline.in(Duration.ofSeconds(seconds));
         try (var client = ApiClientFactory.client(kubeconfig, server)) {

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.EtcdOptions;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.snapshot.BackupArchive;
@@ -111,7 +112,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     private BackupFile.Summary backUpMember(Path directory) throws IOException {
         if (store.hasEndpoints()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--endpoints and --member-dir are mutually exclusive");
         }
         return StoreBackup.take(

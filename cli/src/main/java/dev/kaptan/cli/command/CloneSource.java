@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -61,7 +62,7 @@ record CloneSource(
         if (layout.hasStore()
                 || Files.exists(layout.storeCreated())
                 || Files.exists(layout.kubeconfig())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s already contains a cluster: start it with %s, or choose another --name"
                             .formatted(cluster.directory(), cluster.command("up")));
         }
@@ -70,17 +71,17 @@ record CloneSource(
     private static void requireCompatible(SnapshotManifest manifest, ClusterConfig config) {
         int nodes = config.number(ClusterSetting.NODES);
         if (nodes < manifest.nodes() || (nodes > 1 && manifest.nodeName() != null)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the file has the nodes %s: omit --nodes".formatted(manifest.nodeNames()));
         }
         if (!manifest.family()
                 .toString()
                 .equals(Objects.requireNonNullElse(config.get(ClusterSetting.IP_FAMILY), "ipv4"))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the file has the IP family %s: omit --ip-family".formatted(manifest.family()));
         }
         if (config.isSet(ClusterSetting.ETCD_SERVERS)) {
-            throw new IllegalArgumentException("--from and --etcd-servers are mutually exclusive");
+            throw new UserException("--from and --etcd-servers are mutually exclusive");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.BackupArchive;
@@ -68,7 +69,7 @@ record ContainerCommandForwarder(Invocation invocation) {
             return OptionalInt.empty();
         }
         if (UNSUPPORTED.containsKey(command)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s does not apply to a cluster in a container: %s"
                             .formatted(command, UNSUPPORTED.get(command)));
         }
@@ -175,7 +176,7 @@ record ContainerCommandForwarder(Invocation invocation) {
                 }
             }
         }
-        throw new IllegalArgumentException("give the file " + name + " as an argument of its own");
+        throw new UserException("give the file " + name + " as an argument of its own");
     }
 
     static List<String> withoutSelectors(List<String> arguments) {

@@ -11,6 +11,7 @@ import dev.kaptan.exploration.report.CheckResult;
 import dev.kaptan.exploration.report.HtmlReport;
 import dev.kaptan.exploration.report.PropertySuites;
 import dev.kaptan.exploration.report.TextReport;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.report.Baseline;
@@ -243,11 +244,11 @@ final class ExploreCommand implements Callable<Integer> {
             return null;
         }
         if (!engine.equals(ClusterMetadata.EMBEDDED)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--engine must be simulated or embedded, not " + engine);
         }
         if (nodes != 1 || Objects.requireNonNullElse(jobs, 1) != 1) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--engine embedded has one node and one run at a time: omit --nodes and"
                             + " --jobs");
         }
@@ -306,7 +307,7 @@ final class ExploreCommand implements Callable<Integer> {
 
         if (updateBaseline
                 && (baseline == null || replay != null || time != null || !only.isEmpty())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--update-baseline needs --baseline FILE, and all checks: leave out --replay,"
                             + " --only and --time");
         }
@@ -354,7 +355,7 @@ final class ExploreCommand implements Callable<Integer> {
      */
     static void requireNoPodToken(boolean allowed) {
         if (!allowed && Files.isReadable(POD_TOKEN)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the operator could reach the cluster that runs this Pod; set"
                             + " automountServiceAccountToken: false, or pass --in-pod");
         }
@@ -365,7 +366,7 @@ final class ExploreCommand implements Callable<Integer> {
         for (var each : ignored) {
             var parts = each.split(":", 2);
             if (parts.length < 2) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--ignore takes KIND:PATH, such as Secret:data.token, not " + each);
             }
             paths.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);

@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.manifest.OperatorRelease;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
@@ -105,7 +106,7 @@ final class ExploreManifestOptions {
     record Inputs(OperatorManifests manifests, int webhookPort, List<String> leftOut) {}
 
     /**
-     * @throws IllegalArgumentException if a manifest is malformed, or an option lacks its kind
+     * @throws UserException if a manifest is malformed, or an option lacks its kind
      */
     Inputs read() throws IOException, InterruptedException {
         var later = new ArrayList<List<Manifest>>();
@@ -158,7 +159,7 @@ final class ExploreManifestOptions {
     private static List<Manifest> read(String option, List<Path> paths) throws IOException {
         var found = ManifestFiles.read(paths);
         if (found.isEmpty() && !paths.isEmpty()) {
-            throw new IllegalArgumentException(option + " has no objects");
+            throw new UserException(option + " has no objects");
         }
         return found;
     }
@@ -167,7 +168,7 @@ final class ExploreManifestOptions {
     private static List<Manifest> render(Path kustomization)
             throws IOException, InterruptedException {
         if (!ExternalPrograms.isInstalled("kubectl")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "rendering %s needs kubectl on the PATH; or give --install the output of kustomize build"
                             .formatted(kustomization));
         }
@@ -182,7 +183,7 @@ final class ExploreManifestOptions {
                                     kustomization.toString())
                             .await();
             if (!result.succeeded()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         kustomization + " does not render: " + result.output().strip());
             }
             return ManifestFiles.parse(kustomization.toString(), Files.readString(file));

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.HostName;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
@@ -28,7 +29,7 @@ final class HostOptions {
     String nodeName() {
         var name = nodeName == null ? HostName.get().toLowerCase(Locale.ROOT) : nodeName;
         if (!name.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'%s' is not a valid node name: specify one made of a-z, 0-9, '-' and '.' with --node-name"
                             .formatted(name));
         }

@@ -1,10 +1,12 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.engine.ClusterImages;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
@@ -168,7 +170,7 @@ final class ImageCommand {
             System.out.println("Removed " + String.join(", ", entry.names()));
             return 0;
         } catch (IllegalArgumentException | ContainerRuntimeException e) {
-            System.err.println(ErrorMessageFormatter.of(e));
+            CommandErrors.print(e);
             return 1;
         }
     }
@@ -181,19 +183,19 @@ final class ImageCommand {
     /**
      * Returns the cluster's container engine.
      *
-     * @throws IllegalArgumentException if it is simulated or stopped
+     * @throws UserException if it is simulated or stopped
      */
     static NodeEngine runningEngine(ClusterHandle cluster) throws IOException {
         if (!cluster.isJoinedNode()) {
             cluster.require(cluster.layout().kubeconfig());
         }
         if (cluster.isSimulated()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the containers of this cluster are simulated: they need no images");
         }
         var engine = EngineSelector.forRemoval(cluster.directory(), null);
         if (!engine.mayBeRunning()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     engine instanceof NodeEngine.Docker docker
                             ? "the Docker engine at " + docker.host() + " is not running"
                             : "the cluster's engine is not running: "

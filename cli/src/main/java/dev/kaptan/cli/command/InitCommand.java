@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -79,7 +80,7 @@ final class InitCommand implements Callable<Integer> {
                 && (cluster.isJoinedNode()
                         || cluster.hasSharedControlPlane()
                         || cluster.layout().nodes() > 0)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s already contains a cluster: remove it with %s, or let hosts join it with %s"
                             .formatted(
                                     cluster.directory(),
@@ -90,7 +91,7 @@ final class InitCommand implements Callable<Integer> {
             return host.nodeName();
         }
         if (host.hasNodeName() && !host.nodeName().equals(saved)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this host is already node %s: omit --node-name".formatted(saved));
         }
         return saved;

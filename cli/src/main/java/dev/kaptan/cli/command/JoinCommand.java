@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.helpers.KaptanVersion;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.JoinedNodeSettings;
@@ -161,13 +162,13 @@ public final class JoinCommand implements Callable<Integer> {
 
     private void join(Path dataDirectory) throws IOException, InterruptedException {
         if (server.isEmpty() || hash.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "joining requires SERVER, --token and --discovery-token-ca-cert-hash, as"
                             + " printed by kaptan token create");
         }
         var known = BootstrapToken.parse(token);
         if (known == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--token must have the form abcdef.0123456789abcdef, as printed by kaptan"
                             + " token create");
         }
@@ -203,7 +204,7 @@ public final class JoinCommand implements Callable<Integer> {
         var release = KubernetesRelease.parse(gitVersion.substring(0, gitVersion.indexOf('+')));
         var requested = options.settings().get(ClusterSetting.KUBERNETES_VERSION);
         if (requested != null && !KubernetesRelease.parse(requested).equals(release)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the cluster serves Kubernetes %s: omit --kubernetes-version"
                             .formatted(release));
         }
@@ -212,7 +213,7 @@ public final class JoinCommand implements Callable<Integer> {
 
     private String requireCertificateKey() {
         if (certificateKey == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--control-plane requires the --certificate-key printed by kaptan token"
                             + " create --control-plane");
         }
@@ -237,7 +238,7 @@ public final class JoinCommand implements Callable<Integer> {
     private static void requireNotJoined(Path directory) throws IOException {
         var member = JoinedNodeConfig.read(directory);
         if (member != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this host is already node %s of %s: run kaptan join without arguments to start it, or kaptan reset to leave the cluster"
                             .formatted(member.node(), member.server()));
         }
@@ -245,7 +246,7 @@ public final class JoinCommand implements Callable<Integer> {
             return; // an earlier join was interrupted; this one repeats every step
         }
         if (ControlPlaneConfig.read(directory) != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this host is already part of a control plane: run kaptan up to start it, or"
                             + " kaptan reset to leave the cluster");
         }
@@ -254,7 +255,7 @@ public final class JoinCommand implements Callable<Integer> {
         if (Files.exists(layout.kubeconfig())
                 || Files.exists(layout.encryptionConfig())
                 || layout.hasStore()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     directory
                             + " already contains a cluster: choose another --data-dir, or remove it"
                             + " with kaptan reset");
@@ -265,7 +266,7 @@ public final class JoinCommand implements Callable<Integer> {
         var text = server.contains("://") ? server : "https://" + server;
         var uri = URI.create(text);
         if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "SERVER must be host:port, such as 192.0.2.1:6443, not " + server);
         }
         return uri.getPort() < 0

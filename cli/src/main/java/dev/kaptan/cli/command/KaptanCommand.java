@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.audit.AuditCommand;
 import dev.kaptan.cli.login.LoginCommand;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.service.CommandErrors;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.platform.InterruptNotice;
 
@@ -272,7 +273,7 @@ public final class KaptanCommand implements Runnable {
                 .println(
                         failure instanceof ParameterException invalid
                                 ? UsageErrorFormatter.describe(invalid)
-                                : ErrorMessageFormatter.of(failure));
+                                : "kaptan: " + CommandErrors.describe(failure));
         return 1;
     }
 

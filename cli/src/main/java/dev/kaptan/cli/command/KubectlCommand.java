@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
@@ -49,7 +50,7 @@ public final class KubectlCommand implements Callable<Integer> {
                 && List.of(NAME, DATA_DIR).contains(rest.getFirst().split("=", 2)[0])) {
             var option = rest.removeFirst().split("=", 2);
             if (option.length == 1 && rest.isEmpty()) {
-                throw new IllegalArgumentException(option[0] + " requires a value");
+                throw new UserException(option[0] + " requires a value");
             }
             options.put(option[0], option.length == 2 ? option[1] : rest.removeFirst());
         }
@@ -65,7 +66,7 @@ public final class KubectlCommand implements Callable<Integer> {
         cluster.requireNotPaused();
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (!ExternalPrograms.isInstalled("kubectl")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools/");
         }
         var command = new ProcessBuilder("kubectl");

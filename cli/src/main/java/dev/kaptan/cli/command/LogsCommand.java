@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.status.ClusterDump;
+import dev.kaptan.helpers.UserException;
 
 import org.apache.commons.io.input.ReversedLinesFileReader;
 import org.apache.commons.io.input.Tailer;
@@ -56,7 +57,7 @@ final class LogsCommand implements Callable<Integer> {
         }
         var log = layout.log();
         if (!Files.exists(log)) {
-            throw new IllegalArgumentException("there is no log in " + log.getParent() + " yet");
+            throw new UserException("there is no log in " + log.getParent() + " yet");
         }
         if (follow) {
             follow(log);

@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cluster.snapshot.ExportKey;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
@@ -53,11 +54,11 @@ final class PassphraseOptions {
         if (passphrase == null) {
             passphrase = prompt("Passphrase for the Secrets: ");
             if (isNew && !passphrase.isEmpty() && !passphrase.equals(prompt("Repeat it: "))) {
-                throw new IllegalArgumentException("the passphrases differ");
+                throw new UserException("the passphrases differ");
             }
         }
         if (passphrase.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the Secrets need a passphrase: set %s or use %s%s"
                             .formatted(
                                     ExportKey.VARIABLE,

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.client.connect.NameValidatingClient;
 import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ComponentKeyDistributor;
@@ -85,7 +86,7 @@ public final class PkiCommand implements Callable<Integer> {
             return 0;
         }
         if (keys == null) {
-            throw new IllegalArgumentException("--secrets requires --keys");
+            throw new UserException("--secrets requires --keys");
         }
         try (var client =
                 NameValidatingClient.of(

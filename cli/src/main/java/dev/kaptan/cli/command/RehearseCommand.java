@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.exploration.manifest.ManifestFiles;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.rehearsal.OperatorUpgrade;
@@ -225,7 +226,7 @@ final class RehearseCommand implements Callable<Integer> {
 
     private int rehearse() throws IOException, InterruptedException {
         if (updateBaseline && baseline == null) {
-            throw new IllegalArgumentException("--update-baseline needs --baseline FILE");
+            throw new UserException("--update-baseline needs --baseline FILE");
         }
         var directory = reports;
         if (directory != null) {
@@ -309,7 +310,7 @@ final class RehearseCommand implements Callable<Integer> {
         if (oldOperator == null
                 || newOperator == null
                 || (samples.isEmpty() && from == null && setup.isEmpty() && arguments.isEmpty())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "an operator's upgrade needs --old-operator, --new-operator, and samples in"
                             + " --apply");
         }

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.run.ClusterReadiness;
@@ -29,7 +30,7 @@ enum Requirement {
                 .filter(each -> each.key.equals(text))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException(
+                        new UserException(
                                 "--require takes limits and network-policy, not '" + text + "'"));
     }
 
@@ -39,7 +40,7 @@ enum Requirement {
     void check(ClusterConfig config, List<NodeReport> nodes) {
         if (this == NETWORK_POLICY
                 && ClusterFeatures.disabledIn(config).contains(BuiltInComponent.CNI.key())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--require network-policy cannot be checked with --disable cni, because your"
                             + " CNI plugin must enforce the policies");
         }

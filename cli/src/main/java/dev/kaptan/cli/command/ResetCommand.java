@@ -7,6 +7,7 @@ import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -108,7 +109,7 @@ public final class ResetCommand implements Callable<Integer> {
                 System.out.println("Removed the cluster from " + kubeconfig.file() + ".");
             }
         } catch (IOException | IllegalArgumentException e) {
-            System.err.println(ErrorMessageFormatter.of(e));
+            CommandErrors.print(e);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -133,7 +135,7 @@ final class RestartCommand implements Callable<Integer> {
                 return 0;
             }
         } catch (IllegalArgumentException rejected) {
-            System.err.println(ErrorMessageFormatter.of(rejected));
+            CommandErrors.print(rejected);
         }
         System.out.println("Keeping the previous options");
         withPreviousOptions.run();
@@ -147,7 +149,7 @@ final class RestartCommand implements Callable<Integer> {
             service.restart();
         } catch (IOException failed) {
             var reason = new ClusterLauncher(cluster, System.out).lastFailure();
-            throw new IllegalArgumentException(reason.orElse(failed.getMessage()), failed);
+            throw new UserException(reason.orElse(failed.getMessage()), failed);
         }
         System.out.println("Kaptan has restarted.");
         return 0;
@@ -156,7 +158,7 @@ final class RestartCommand implements Callable<Integer> {
     private void requireApplicableOptions(ClusterHandle cluster) {
         for (var setting : options.settings().keySet()) {
             if (cluster.isJoinedNode() && !RunNodeAgentCommand.SETTINGS.contains(setting)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         setting.flag() + " does not apply to a joined node");
             }
         }

@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.config.ServiceNetwork;
@@ -102,7 +103,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (bump < 0) {
-            throw new IllegalArgumentException("--bump-revision must not be negative: " + bump);
+            throw new UserException("--bump-revision must not be negative: " + bump);
         }
         try (var _ = Platform.current().createPrivateFiles()) {
             if (memberDirectory != null) {
@@ -252,29 +253,29 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private void restoreMember(Path directory) throws IOException {
         if (token == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--member-dir requires --cluster-token: a new name, the same for all members");
         }
         var parent = directory.getParent();
         if (parent == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--member-dir cannot be the root directory: " + directory);
         }
         if (!isEmpty(directory)
                 && !Files.exists(directory.resolve("cluster-token"))
                 && !Files.exists(directory.resolve("lock"))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     directory
                             + " is not empty and contains no store: choose a new or empty"
                             + " --member-dir");
         }
         var saved = SavedCluster.read(file);
         if (saved.isExport()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     file + " is an export, which only a cluster can take");
         }
         if (saved.archive() != null && !saved.archive().trees().isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     file
                             + " includes volumes, which a member cannot take: extract its store"
                             + " with tar -xf FILE state");
@@ -294,7 +295,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private void requireReplaceable(Path parent, List<String> names) throws IOException {
         for (var name : names) {
             if (!force && !isEmpty(parent.resolve(name))) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         parent.resolve(name)
                                 + " already contains a store: use --force to replace it and keep it"
                                 + " as "

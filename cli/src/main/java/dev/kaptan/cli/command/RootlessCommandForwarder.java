@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.SingleIdFilter;
 import dev.kaptan.linux.UserNamespace;
@@ -80,8 +81,8 @@ record RootlessCommandForwarder(Invocation invocation) {
         }
     }
 
-    private IllegalArgumentException unsupported(ClusterHandle cluster) throws IOException {
-        return new IllegalArgumentException(
+    private UserException unsupported(ClusterHandle cluster) throws IOException {
+        return new UserException(
                 FOR_OTHER_HOSTS.contains(invocation.command())
                         ? invocation.command()
                                 + " does not apply to a cluster without root: it cannot have other"

@@ -4,6 +4,7 @@ import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.config.ServiceNetwork;
@@ -63,7 +64,7 @@ final class RunAgentServiceCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         var directory = agent.engineDir();
         if (directory == null) {
-            throw new IllegalArgumentException("kaptan.agent.engine-dir is required");
+            throw new UserException("kaptan.agent.engine-dir is required");
         }
         var engine =
                 new NodeEngine.Embedded(

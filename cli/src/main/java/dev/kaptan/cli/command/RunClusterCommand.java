@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -51,7 +52,7 @@ public final class RunClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (ControlPlaneJoinData.isPartiallySaved(dataDirectory)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "joining the control plane was interrupted: run kaptan join again, or"
                             + " kaptan reset");
         }
@@ -128,7 +129,7 @@ public final class RunClusterCommand implements Callable<Integer> {
                         ClusterFeatures.of(config));
         var problem = AdvertiseAddressChecker.problem(options.advertiseAddress());
         if (problem.isPresent()) {
-            throw new IllegalArgumentException(problem.get());
+            throw new UserException(problem.get());
         }
         return options;
     }
@@ -143,7 +144,7 @@ public final class RunClusterCommand implements Callable<Integer> {
             return advertiseAddress;
         }
         if (advertiseAddress != null && !advertiseAddress.equals(plane.address())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the other control plane nodes know this node by the address %s, not %s: use --apiserver-advertise-address none"
                             .formatted(plane.address(), advertiseAddress));
         }
@@ -164,7 +165,7 @@ public final class RunClusterCommand implements Callable<Integer> {
         ClusterNetworkSelector.requireSupport(
                 chosen, ServiceCidrAllocator.of(dataDirectory).savedFamily(), true);
         if (!chosen.podRange().equals(pods)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "Docker's Pod CIDR is %s, but the cluster's is %s: use --engine embedded"
                             .formatted(chosen.podRange(), pods));
         }

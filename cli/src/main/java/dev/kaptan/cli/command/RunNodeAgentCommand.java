@@ -4,6 +4,7 @@ import dev.kaptan.agent.assembly.NodeAgent;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.FileErrors;
@@ -75,7 +76,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                 var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
             var member = JoinedNodeConfig.read(directory.path());
             if (member == null) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "this host has not joined a cluster: run kaptan token create on the"
                                 + " control plane node to print the join command");
             }

@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
 import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.kms.KmsPluginPool;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
@@ -135,7 +136,7 @@ public final class SecretsCommand implements Callable<Integer> {
             }
         }
         if (!unreadable.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s cannot decrypt %d of the stored objects: restore its newest copy, or delete them if their key is lost (%s)"
                             .formatted(file.path(), unreadable.size(), unreadable.getFirst()));
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 
 import io.fabric8.kubernetes.api.model.ServiceSpec;
@@ -52,8 +53,8 @@ final class ServiceAddressCommand implements Callable<Integer> {
         return spec.getClusterIP() + ":" + port;
     }
 
-    private IllegalArgumentException invalid(String reason) {
-        return new IllegalArgumentException(
+    private UserException invalid(String reason) {
+        return new UserException(
                 "the Service %s/%s %s".formatted(namespace, name, reason));
     }
 }

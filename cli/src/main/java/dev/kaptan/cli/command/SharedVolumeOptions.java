@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import picocli.CommandLine.Option;
@@ -20,12 +21,12 @@ final class SharedVolumeOptions {
     private boolean agreed;
 
     /**
-     * @throws IllegalArgumentException if a cluster in the directory would share a volume
+     * @throws UserException if a cluster in the directory would share a volume
      */
     void check(SavedCluster saved, Path dataDirectory) throws IOException {
         var shared = agreed ? null : saved.externalVolumes(dataDirectory);
         if (shared != null && !shared.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the copy would write into volumes of the original cluster, because only standard and emptyDir volumes are copied: %s. Add %s to accept that"
                             .formatted(shared, FLAG));
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.EtcdOptions;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectory;
@@ -90,13 +91,13 @@ public final class SnapshotCommand implements Callable<Integer> {
         var cluster = selector.cluster();
         cluster.requireNotJoined("holds the state");
         if (action != Action.LIST && name.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     isExport()
                             ? "specify a file: kaptan snapshot export FILE"
                             : "specify a name: kaptan snapshot " + action + " NAME");
         }
         if (!isExport() && (images || noPassphrase || passphrase.hasFile())) {
-            throw new IllegalArgumentException("--images and the passphrase apply only to export");
+            throw new UserException("--images and the passphrase apply only to export");
         }
         DataDirectoryMarker.claimExisting(cluster.directory());
         if (!Files.exists(cluster.layout().snapshots())) {
@@ -115,7 +116,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     /** Returns null if the user has declined one. */
     @Nullable String readPassphrase() throws IOException {
         if (noPassphrase && passphrase.hasFile()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--no-passphrase and --passphrase-file are mutually exclusive");
         }
         return noPassphrase ? null : passphrase.read(true);
@@ -124,7 +125,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     private String export(ClusterHandle cluster) throws IOException, InterruptedException {
         var directory = cluster.directory();
         if (EtcdOptions.endpoints(new ConfigFile(directory).read()) != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this cluster uses an external etcd, which cannot be exported");
         }
         var exporter =
@@ -145,7 +146,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
     private String inCluster(ClusterHandle cluster) throws IOException {
         if (cluster.requireRunning().role() == ClusterProcessRole.STORE) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "only the store is running: " + cluster.command("down") + " stops it");
         }
         return cluster.request(

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.platform.StopSignal;
@@ -60,7 +61,7 @@ final class StartOptions {
         var steps = steps();
         steps.check();
         if (foreground && ClusterConfig.DEFAULTS.with(settings()).isSet(ClusterSetting.IMAGE)) {
-            throw new IllegalArgumentException("--image cannot be combined with --foreground");
+            throw new UserException("--image cannot be combined with --foreground");
         }
         int code = start.run();
         return code == 0 && !foreground ? steps.complete() : code;

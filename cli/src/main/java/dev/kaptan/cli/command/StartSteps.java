@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
@@ -56,7 +57,7 @@ record StartSteps(ClusterHandle cluster, Map<ClusterSetting, String> flags) {
     /**
      * Checks the flags against the host and the existing nodes, and changes nothing.
      *
-     * @throws IllegalArgumentException with all problems
+     * @throws UserException with all problems
      */
     void check() throws IOException {
         var saved = saved();
@@ -92,7 +93,7 @@ record StartSteps(ClusterHandle cluster, Map<ClusterSetting, String> flags) {
             checkPorts(onHost.portMappings(), down ? List.of() : saved.portMappings(), problems);
         }
         if (!problems.isEmpty()) {
-            throw new IllegalArgumentException(String.join("; ", problems));
+            throw new UserException(String.join("; ", problems));
         }
     }
 
@@ -165,7 +166,7 @@ record StartSteps(ClusterHandle cluster, Map<ClusterSetting, String> flags) {
                     .withName(LocalRegistry.NAME)
                     .waitUntilReady(REGISTRY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (KubernetesClientException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the local registry is not ready: it needs the image %s; see kubectl -n %s describe pods"
                             .formatted(LocalRegistry.IMAGE, LocalRegistry.NAMESPACE),
                     e);

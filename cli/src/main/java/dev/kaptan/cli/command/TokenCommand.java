@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.time.Deadline;
@@ -86,11 +87,11 @@ public final class TokenCommand {
             throws IOException, InterruptedException {
         var ttl = ttlFlag == null ? defaultTtl(controlPlane) : GoDuration.parseNonNegative(ttlFlag);
         if (ttl.isZero()) {
-            throw new IllegalArgumentException("--ttl must be greater than zero, such as 24h");
+            throw new UserException("--ttl must be greater than zero, such as 24h");
         }
         if (chartKubeconfig != null || podCidr != null) {
             if (chartKubeconfig == null || podCidr == null || controlPlane) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--kubeconfig and --pod-cidr require each other, and exclude"
                                 + " --control-plane");
             }
@@ -113,7 +114,7 @@ public final class TokenCommand {
             throws IOException, InterruptedException {
         cluster.requireRunning();
         if (services(cluster.directory()).family() == ClusterIpFamily.IPV6) {
-            throw new IllegalArgumentException("no host can join a cluster with --ip-family ipv6");
+            throw new UserException("no host can join a cluster with --ip-family ipv6");
         }
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (controlPlane) {
@@ -158,7 +159,7 @@ public final class TokenCommand {
     private static void requireCaInUse(ClusterHandle cluster, String ca, KubernetesClient client) {
         var trusted = client.getConfiguration().getCaCertData();
         if (trusted != null && !CaCertHash.of(decode(trusted)).equals(CaCertHash.of(ca))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     cluster.layout().caCertificate()
                             + " is not the CA that the running cluster uses: restore that one");
         }
@@ -186,7 +187,7 @@ public final class TokenCommand {
             throws IOException {
         var plane = ControlPlaneConfig.read(dataDirectory);
         if (plane == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this cluster has a single control plane node: it must be running for kaptan"
                             + " token create --control-plane");
         }
@@ -213,7 +214,7 @@ public final class TokenCommand {
             var server = advertisedEndpoint(client, null);
             var encoded = client.getConfiguration().getCaCertData();
             if (encoded == null) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         kubeconfig + " has no certificate-authority-data");
             }
             var ca = decode(encoded);
@@ -252,7 +253,7 @@ public final class TokenCommand {
                         .findFirst()
                         .orElse(addresses.getFirst());
         if (address.startsWith("127.")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this cluster is not reachable from other hosts: restart it with kaptan up"
                         + " --apiserver-advertise-address and this host's address on your network");
         }

@@ -4,6 +4,7 @@ import dev.kaptan.cli.doctor.DoctorChecks;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterConfig;
@@ -92,7 +93,7 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var requirements = required.stream().map(Requirement::parse).toList();
         if (!requirements.isEmpty() && options.isForeground()) {
-            throw new IllegalArgumentException("--require cannot be combined with --foreground");
+            throw new UserException("--require cannot be combined with --foreground");
         }
         int code = options.withSteps(this::up);
         if (code == 0 && !requirements.isEmpty()) {
@@ -108,7 +109,7 @@ final class UpCommand implements Callable<Integer> {
     int up() throws IOException, InterruptedException {
         var cluster = options.cluster();
         if (cluster.isJoinedNode()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this host is a node of another cluster: %s starts it, and %s leaves that cluster"
                             .formatted(cluster.command("join"), cluster.command("reset")));
         }
@@ -193,7 +194,7 @@ final class UpCommand implements Callable<Integer> {
     private int join(ClusterHandle cluster, ClusterState state)
             throws IOException, InterruptedException {
         if (state.role() == ClusterProcessRole.STORE) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "only the store is running on %s (%s): %s stops it"
                             .formatted(
                                     cluster.directory(),
@@ -203,7 +204,7 @@ final class UpCommand implements Callable<Integer> {
         switch (state.phase()) {
             case PAUSED -> ResumeCommand.resume(cluster);
             case STOPPING ->
-                    throw new IllegalArgumentException("another command is stopping Kaptan");
+                    throw new UserException("another command is stopping Kaptan");
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {
                 cluster.awaitRequests(System.out); // the API is down while a snapshot is loaded

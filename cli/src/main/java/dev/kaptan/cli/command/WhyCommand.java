@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -90,7 +91,7 @@ public final class WhyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (object.isEmpty() == (manifest == null)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "specify one of RESOURCE, RESOURCE/NAME, /PATH or -f FILE");
         }
         var cluster = selector.cluster();
@@ -102,7 +103,7 @@ public final class WhyCommand implements Callable<Integer> {
             }
             return 0;
         } catch (KubernetesClientException e) {
-            throw new IllegalArgumentException(FailureMessage.of(e), e);
+            throw new UserException(FailureMessage.of(e), e);
         }
     }
 
@@ -118,7 +119,7 @@ public final class WhyCommand implements Callable<Integer> {
                         .filter(each -> !each.lines().allMatch(WhyCommand::isEmpty))
                         .toList();
         if (documents.isEmpty()) {
-            throw new IllegalArgumentException("no objects found in " + file);
+            throw new UserException("no objects found in " + file);
         }
         return documents;
     }

@@ -6,6 +6,7 @@ import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.UserException;
 
 import picocli.CommandLine.Option;
 
@@ -59,7 +60,7 @@ public final class ApiSelectionFlags {
     private List<String> runtimeConfig = List.of();
 
     /**
-     * @throws IllegalArgumentException if a flag asks for what Kaptan does not implement
+     * @throws UserException if a flag asks for what Kaptan does not implement
      */
     ServedApis apis() {
         var release = KubernetesRelease.parse(version.replaceFirst("^kube=", ""));
@@ -95,7 +96,7 @@ public final class ApiSelectionFlags {
             var parts = entry.strip().split("\\s*=\\s*", 2);
             var value = parts.length == 1 ? "true" : parts[1];
             if (!value.matches("(?i)true|false")) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "%s=%s: the value must be true or false".formatted(flag, entry));
             }
             switches.put(parts[0], Boolean.valueOf(value));
@@ -107,13 +108,13 @@ public final class ApiSelectionFlags {
     /**
      * Checks that a release has a feature gate at that value anyway.
      *
-     * @throws IllegalArgumentException if it does not
+     * @throws UserException if it does not
      */
     public static void requireDefault(KubernetesRelease release, String name, boolean on) {
         var changed = with(release, name, on);
         if (Stream.of(FeatureGate.values())
                 .anyMatch(gate -> changed.enables(gate) != release.enables(gate))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s is %s in Kubernetes %s, and kaptan up changes no gate"
                             .formatted(name, on ? "off" : "on", release));
         }
@@ -126,16 +127,16 @@ public final class ApiSelectionFlags {
                 try {
                     return release.with(gate, on);
                 } catch (IllegalArgumentException e) {
-                    throw new IllegalArgumentException(problem + e.getMessage(), e);
+                    throw new UserException(problem + e.getMessage(), e);
                 }
             }
         }
         if (!ALWAYS_ON.contains(name) && !name.equals("AllAlpha")) {
-            throw new IllegalArgumentException(problem + "Kaptan does not know this gate");
+            throw new UserException(problem + "Kaptan does not know this gate");
         }
         boolean fixed = ALWAYS_ON.contains(name);
         if (on != fixed) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     problem + "it is always %s in Kaptan's %s".formatted(fixed, release));
         }
         return release;
@@ -147,7 +148,7 @@ public final class ApiSelectionFlags {
         if (key.equals(BETA_CERTIFICATES)
                 && release.isAtLeast(KubernetesRelease.V1_35)
                 && release.enables(FeatureGate.POD_CERTIFICATE_REQUEST)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     problem
                             + "Kaptan does not implement its podcertificaterequests; enable only %s/clustertrustbundles"
                                     .formatted(key));
@@ -157,7 +158,7 @@ public final class ApiSelectionFlags {
                         BuiltInKinds.kinds(release).all().stream().flatMap(ApiSelectionFlags::keys),
                         BetaKind.ALL.stream().flatMap(ApiSelectionFlags::keys));
         if (known.noneMatch(key::equals)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     problem + "Kaptan does not implement this API in Kubernetes " + release);
         }
     }

@@ -11,6 +11,7 @@ import dev.kaptan.gateway.node.ExtensionServerClient;
 import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.tls.TlsContexts;
 
@@ -119,7 +120,7 @@ final class ApiServerFlags {
     @Unmatched private List<String> others = new ArrayList<>();
 
     /**
-     * @throws IllegalArgumentException if a flag is missing, invalid or unsupported
+     * @throws UserException if a flag is missing, invalid or unsupported
      */
     static ApiServerFlags parse(String... arguments) {
         var flags = new ApiServerFlags();
@@ -129,16 +130,16 @@ final class ApiServerFlags {
                     .setExpandAtFiles(false)
                     .parseArgs(arguments);
         } catch (CommandLine.ParameterException invalid) {
-            throw new IllegalArgumentException(invalid.getMessage(), invalid);
+            throw new UserException(invalid.getMessage(), invalid);
         }
         if (!MODES.containsAll(flags.modes)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--authorization-mode supports only RBAC, Node and AlwaysAllow, not "
                             + flags.modes);
         }
         var unsupported = flags.unsupported();
         if (!unsupported.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "these flags are not supported: " + String.join(" ", unsupported));
         }
         return flags;
@@ -158,7 +159,7 @@ final class ApiServerFlags {
     }
 
     /**
-     * @throws IllegalArgumentException if a value is unsupported, or a file is invalid
+     * @throws UserException if a value is unsupported, or a file is invalid
      */
     InMemoryServerSettings settings(Clock clock, ExtensionTlsContextCache extensionTls) {
         var admission =
@@ -194,7 +195,7 @@ final class ApiServerFlags {
                     ? PemFiles.certificates(file).getFirst().getPublicKey()
                     : PemFiles.publicKey(file);
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("cannot read the public key in " + file, e);
+            throw new UserException("cannot read the public key in " + file, e);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.server.Auditor;
 import dev.kaptan.gateway.audit.AuditSettings;
 import dev.kaptan.gateway.audit.PolicyAuditor;
 import dev.kaptan.gateway.reload.ConfigFileWatcher;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.GoDuration;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -49,7 +50,7 @@ final class AuditFlags {
      * Opens the backends, which are flushed when the JVM exits. As in upstream, nothing is audited
      * without both a policy and a backend.
      *
-     * @throws IllegalArgumentException if a value or a file is invalid
+     * @throws UserException if a value or a file is invalid
      */
     Auditor open() {
         if (policy == null || (log.isEmpty() && webhook == null)) {

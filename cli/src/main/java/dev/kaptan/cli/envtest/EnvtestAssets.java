@@ -1,6 +1,7 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.DurableFiles;
@@ -37,7 +38,7 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
      * Writes the programs into {@code k8s/VERSION-OS-ARCH} below a root, the layout of
      * setup-envtest and kube-api-test, and returns that folder.
      *
-     * @throws IllegalArgumentException if the folder has programs that Kaptan did not write
+     * @throws UserException if the folder has programs that Kaptan did not write
      */
     public Path write(Path root) throws IOException {
         var folder =
@@ -86,7 +87,7 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
         try (var in = Files.newInputStream(program)) {
             if (!HEADER.equals(
                     new String(in.readNBytes(HEADER.length()), StandardCharsets.UTF_8))) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         program + " was not written by kaptan envtest: choose another --directory");
             }
         }

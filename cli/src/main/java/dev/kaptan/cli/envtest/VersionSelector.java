@@ -1,6 +1,7 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.UserException;
 
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ public final class VersionSelector {
      * here, and would run its tests on whatever programs it finds.
      *
      * @param warnings is told if the release is not the one that was asked for
-     * @throws IllegalArgumentException if the text is not a selector
+     * @throws UserException if the text is not a selector
      */
     public static KubernetesRelease select(String text, Consumer<String> warnings) {
         if (text.equals("latest") || text.equals("latest-on-disk")) {
@@ -27,7 +28,7 @@ public final class VersionSelector {
         }
         var selector = SELECTOR.matcher(text);
         if (!selector.matches()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the version must be like 1.34, 1.34.x, <1.36 or latest, not '" + text + "'");
         }
         var patch = selector.group(3);

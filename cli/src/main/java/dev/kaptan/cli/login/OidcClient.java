@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
@@ -53,7 +54,7 @@ final class OidcClient {
             List<String> scopes,
             @Nullable Path authority) {
         if (!issuer.startsWith("https://")) {
-            throw new IllegalArgumentException("--issuer-url must be an https URL, not " + issuer);
+            throw new UserException("--issuer-url must be an https URL, not " + issuer);
         }
         this.issuer = issuer;
         this.clientId = clientId;

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.options;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.Installation;
@@ -33,7 +34,7 @@ public final class ClusterSelectionOptions {
     /**
      * Returns the selected cluster.
      *
-     * @throws IllegalArgumentException if both {@code --name} and {@code --data-dir} are given, the
+     * @throws UserException if both {@code --name} and {@code --data-dir} are given, the
      *     name is invalid, or the data directory has a newer format
      */
     public ClusterHandle cluster() throws IOException {
@@ -44,7 +45,7 @@ public final class ClusterSelectionOptions {
     public static ClusterHandle select(@Nullable String name, @Nullable Path dataDirectory)
             throws IOException {
         if (name != null && dataDirectory != null) {
-            throw new IllegalArgumentException("--name and --data-dir are mutually exclusive");
+            throw new UserException("--name and --data-dir are mutually exclusive");
         }
         var installation = Installation.current();
         var directory =

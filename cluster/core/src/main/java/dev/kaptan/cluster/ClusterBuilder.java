@@ -20,6 +20,7 @@ import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.cluster.memory.PersistentStore;
 import dev.kaptan.cluster.snapshot.ExportedObjects;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
@@ -177,7 +178,7 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder port(int number) {
         if (number < 1 || number > 65535) {
-            throw new IllegalArgumentException("the port must be 1 to 65535, not " + number);
+            throw new UserException("the port must be 1 to 65535, not " + number);
         }
         port = number;
         return this;
@@ -211,7 +212,7 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder nodes(int count) {
         if (count < 0 || count > SimulatedNodes.NODES_IN_POD_RANGE) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the number of simulated nodes must be 0 to 1024, not " + count);
         }
         nodes = count;
@@ -320,7 +321,7 @@ public final class ClusterBuilder {
                         disabled,
                         Plugins.of(plugins));
         if (exported != null && store != null) {
-            throw new IllegalArgumentException("a persistent cluster cannot start from a file");
+            throw new UserException("a persistent cluster cannot start from a file");
         }
         var chosen = backend == null ? inMemoryBackend() : backend;
         if (exported != null) {
@@ -331,7 +332,7 @@ public final class ClusterBuilder {
 
     private void load(ExportedObjects objects, Backend chosen) {
         if (!(chosen instanceof InMemoryBackend memory)) {
-            throw new IllegalArgumentException("only a cluster in memory starts from a file");
+            throw new UserException("only a cluster in memory starts from a file");
         }
         memory.load(objects);
         if (!customResourcesOnly) {
@@ -343,7 +344,7 @@ public final class ClusterBuilder {
         if (backend != null
                 || nodes != null
                 || (only != null && !GENERIC_CONTROLLERS.containsAll(only))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a cluster for custom resources only runs in memory, has no nodes, and no"
                             + " controllers but "
                             + String.join(", ", new TreeSet<>(GENERIC_CONTROLLERS)));

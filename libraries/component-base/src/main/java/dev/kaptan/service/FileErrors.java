@@ -15,7 +15,7 @@ public final class FileErrors {
     private FileErrors() {}
 
     /** Returns whether a write has failed because the disk or the user's quota is full. */
-    public static boolean isDiskFull(Exception failure) {
+    public static boolean isDiskFull(Throwable failure) {
         var message = String.valueOf(failure.getMessage());
         return message.endsWith("No space left on device")
                 || message.endsWith("Disk quota exceeded");

@@ -16,12 +16,12 @@ public record NodeMount(Path hostPath, Path nodePath, boolean readOnly) {
      * Parses {@code HOST_PATH:NODE_PATH[:ro]}.
      *
      * @param base the directory against which a relative path of the host is resolved
-     * @throws IllegalArgumentException if the text has another form
+     * @throws UserException if the text has another form
      */
     public static NodeMount parse(String text, Path base) {
         var parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'%s' is not HOST_PATH:NODE_PATH[:ro] with an absolute NODE_PATH"
                             .formatted(text));
         }

@@ -1,37 +1,39 @@
 package dev.kaptan.runtime;
 
+import dev.kaptan.helpers.UserException;
+
 /** Argument checks for record constructors; the messages name the field and its value. */
 final class ArgumentChecks {
     private ArgumentChecks() {}
 
     static void notBlank(String field, String value) {
         if (value.isBlank()) {
-            throw new IllegalArgumentException(field + " must not be blank");
+            throw new UserException(field + " must not be blank");
         }
     }
 
     static void positive(String field, long value) {
         if (value <= 0) {
-            throw new IllegalArgumentException(field + " must be positive, is " + value);
+            throw new UserException(field + " must be positive, is " + value);
         }
     }
 
     static void notNegative(String field, long value) {
         if (value < 0) {
-            throw new IllegalArgumentException(field + " must not be negative, is " + value);
+            throw new UserException(field + " must not be negative, is " + value);
         }
     }
 
     static void between(String field, long value, long min, long max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s must be %d to %d, is %d".formatted(field, min, max, value));
         }
     }
 
     static void absolute(String field, String path) {
         if (!path.startsWith("/")) {
-            throw new IllegalArgumentException(field + " must be an absolute path, is " + path);
+            throw new UserException(field + " must be an absolute path, is " + path);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime;
 
+import dev.kaptan.helpers.UserException;
+
 /**
  * The rotation settings for container logs.
  *
@@ -13,10 +15,10 @@ public record LogRotation(String maxSize, int maxFiles) {
 
     public LogRotation {
         if (!maxSize.matches(SIZE)) {
-            throw new IllegalArgumentException("maxSize must be like 10m, is " + maxSize);
+            throw new UserException("maxSize must be like 10m, is " + maxSize);
         }
         if (maxFiles < 1) {
-            throw new IllegalArgumentException("maxFiles must be positive, is " + maxFiles);
+            throw new UserException("maxFiles must be positive, is " + maxFiles);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.config;
 
+import dev.kaptan.helpers.UserException;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,14 +51,14 @@ final class ConfigErrors {
     /**
      * Throws if any error was collected.
      *
-     * @throws IllegalArgumentException listing all errors
+     * @throws UserException listing all errors
      */
     void throwIfAny() {
         if (found.size() == 1) {
-            throw new IllegalArgumentException(found.getFirst());
+            throw new UserException(found.getFirst());
         }
         if (!found.isEmpty()) {
-            throw new IllegalArgumentException("[" + String.join(", ", found) + "]");
+            throw new UserException("[" + String.join(", ", found) + "]");
         }
     }
 }

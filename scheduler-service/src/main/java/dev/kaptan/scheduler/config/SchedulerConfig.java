@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler.config;
 
 import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.scheduler.SchedulerPlugin;
 
@@ -80,7 +81,7 @@ public record SchedulerConfig(
      * Reads a configuration file.
      *
      * @param plugins the added plugins, which a profile may name
-     * @throws IllegalArgumentException if the file is unreadable or invalid
+     * @throws UserException if the file is unreadable or invalid
      */
     public static SchedulerConfig read(Path file, Plugins plugins) {
         var added =
@@ -90,9 +91,9 @@ public record SchedulerConfig(
         try {
             return parse(Files.readString(file), added);
         } catch (IOException e) {
-            throw new IllegalArgumentException("%s cannot be read: %s".formatted(file, e), e);
+            throw new UserException("%s cannot be read: %s".formatted(file, e), e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+            throw new UserException(file + ": " + e.getMessage(), e);
         }
     }
 
@@ -104,12 +105,12 @@ public record SchedulerConfig(
             boolean braced = text.stripLeading().startsWith("{");
             file = ModelSerialization.SHARED.unmarshal(braced ? "---\n" + text : text, Map.class);
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException("not a YAML object: " + e.getMessage(), e);
+            throw new UserException("not a YAML object: " + e.getMessage(), e);
         }
         if (file == null
                 || !KIND.equals(file.get("kind"))
                 || !VERSION.equals(file.get("apiVersion"))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "no kind \"%s\" is registered for version \"%s\", only %s of %s is"
                             .formatted(
                                     file == null ? null : file.get("kind"),

@@ -58,6 +58,16 @@ class OneMechanismTest {
     }
 
     @Test
+    void aCommandReportsAMistakeAsOne() throws IOException {
+        assertThat(
+                        classesWith(
+                                "(?s)package dev\\.kaptan\\.(cli|standalone|observation|exploration|rehearsal)\\b"
+                                        + ".*new IllegalArgumentException"))
+                .as("use UserException; the other type is printed as a bug")
+                .isEmpty();
+    }
+
+    @Test
     void whateverSleepsLeavesItsTimeoutToDeadline() throws IOException {
         assertThat(
                         classesWith(

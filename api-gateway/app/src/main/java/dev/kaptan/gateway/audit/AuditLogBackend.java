@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.audit;
 
+import dev.kaptan.helpers.UserException;
+
 import io.micrometer.core.instrument.Counter;
 
 import org.slf4j.Logger;
@@ -53,7 +55,7 @@ final class AuditLogBackend implements AuditBackend {
     /**
      * Opens the audit log, creating its directory if needed.
      *
-     * @throws IllegalArgumentException if the file cannot be written
+     * @throws UserException if the file cannot be written
      */
     static AuditLogBackend open(
             AuditSettings.LogSettings settings, Clock clock, AuditMetrics metrics) {
@@ -61,7 +63,7 @@ final class AuditLogBackend implements AuditBackend {
             Files.createDirectories(settings.file().toAbsolutePath().getParent());
             return new AuditLogBackend(settings, clock, metrics.errorCounter("log"));
         } catch (IOException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the audit log " + settings.file() + " cannot be written: " + e.getMessage(),
                     e);
         }

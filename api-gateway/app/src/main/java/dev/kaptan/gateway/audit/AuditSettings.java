@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.audit;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
@@ -15,7 +17,7 @@ public record AuditSettings(
 
     public AuditSettings {
         if (log == null && webhook == null) {
-            throw new IllegalArgumentException("audit events need a log or a webhook");
+            throw new UserException("audit events need a log or a webhook");
         }
     }
 
@@ -28,7 +30,7 @@ public record AuditSettings(
     public record LogSettings(Path file, long maxBytes, int maxBackups) {
         public LogSettings {
             if (maxBytes < 1 || maxBackups < 0) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "an audit log needs a positive size and a non-negative number of backups");
             }
         }
@@ -57,7 +59,7 @@ public record AuditSettings(
                     || maxBatchSize < 1
                     || !maxBatchWait.isPositive()
                     || initialBackoff.isNegative()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "an audit webhook needs a positive buffer size, batch size and batch wait");
             }
         }
@@ -72,7 +74,7 @@ public record AuditSettings(
     public record Throttle(double perSecond, int burst) {
         public Throttle {
             if (!(perSecond > 0) || burst < 1) {
-                throw new IllegalArgumentException("a throttle needs a positive rate and burst");
+                throw new UserException("a throttle needs a positive rate and burst");
             }
         }
     }

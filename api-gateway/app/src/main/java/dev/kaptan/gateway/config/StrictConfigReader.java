@@ -2,6 +2,7 @@ package dev.kaptan.gateway.config;
 
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,21 +29,21 @@ public final class StrictConfigReader {
     /**
      * Reads a YAML file and passes its content to {@code parser}.
      *
-     * @throws IllegalArgumentException naming the file, and the field if {@code parser} names it
+     * @throws UserException naming the file, and the field if {@code parser} names it
      */
     public static <T> T read(Path file, Function<ObjectNode, T> parser) {
         try {
             return parser.apply(Yaml.parseObject(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+            throw new UserException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException | MalformedBodyException e) {
-            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+            throw new UserException(file + ": " + e.getMessage(), e);
         }
     }
 
     public static void require(boolean condition, String message) {
         if (!condition) {
-            throw new IllegalArgumentException(message);
+            throw new UserException(message);
         }
     }
 
@@ -65,12 +66,12 @@ public final class StrictConfigReader {
     /**
      * Returns a required object field.
      *
-     * @throws IllegalArgumentException if the field is missing or not an object
+     * @throws UserException if the field is missing or not an object
      */
     public static ObjectNode required(ObjectNode parent, String prefix, String name) {
         ObjectNode found = object(parent, prefix, name);
         if (found == null) {
-            throw new IllegalArgumentException(prefix + name + ": Required value");
+            throw new UserException(prefix + name + ": Required value");
         }
         return found;
     }

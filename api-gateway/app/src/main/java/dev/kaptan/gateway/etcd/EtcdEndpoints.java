@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
@@ -28,18 +30,18 @@ public record EtcdEndpoints(List<URI> uris, @Nullable Tls tls) {
     public EtcdEndpoints {
         uris = List.copyOf(uris);
         if (uris.isEmpty()) {
-            throw new IllegalArgumentException("no etcd endpoint given");
+            throw new UserException("no etcd endpoint given");
         }
         uris.forEach(uri -> check(uri, tls != null));
     }
 
     private static void check(URI uri, boolean secure) {
         if (uri.getHost() == null || uri.getPort() < 0) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "etcd endpoint '" + uri + "' is not of the form https://host:port");
         }
         if (secure != "https".equals(uri.getScheme())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "etcd endpoint '"
                             + uri
                             + "' does not match the TLS settings: https needs the servers' CA, http"

@@ -1,6 +1,7 @@
 package dev.kaptan.gateway.tls;
 
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
@@ -45,12 +46,12 @@ public final class PemFiles {
      * Like {@link #identity(Path, Path)}, but verifies that the key matches the certificate,
      * because a rotation may have replaced only one of the files so far.
      *
-     * @throws IllegalArgumentException if they do not match
+     * @throws UserException if they do not match
      */
     public static SingleCertificateKeyManager matchingIdentity(Path certificate, Path key) {
         var identity = identity(certificate, key);
         if (!identity.keyMatchesCertificate()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the key in " + key + " does not match the certificate in " + certificate);
         }
         return identity;
@@ -67,7 +68,7 @@ public final class PemFiles {
      *
      * @param authorities PEM certificates, or empty for the system's CAs
      * @param server adds further checks of the server's certificate
-     * @throws IllegalArgumentException if the CAs cannot be parsed
+     * @throws UserException if the CAs cannot be parsed
      */
     public static SSLContext trusting(
             String authorities, UnaryOperator<X509ExtendedTrustManager> server) {
@@ -90,7 +91,7 @@ public final class PemFiles {
         try {
             var found = PemContent.load(file).getCertificates();
             if (found == null || found.isEmpty()) {
-                throw new IllegalArgumentException("no certificate in " + file);
+                throw new UserException("no certificate in " + file);
             }
             return found;
         } catch (IOException | IllegalStateException e) {
@@ -103,7 +104,7 @@ public final class PemFiles {
         try {
             var found = PemContent.of(pem).getCertificates();
             if (found == null || found.isEmpty()) {
-                throw new IllegalArgumentException("the text has no certificate");
+                throw new UserException("the text has no certificate");
             }
             return found;
         } catch (IllegalStateException e) {
@@ -112,15 +113,15 @@ public final class PemFiles {
     }
 
     /** The message ends with that of the root cause, so that a failed start shows all of it. */
-    private static IllegalArgumentException unreadable(String what, Exception cause) {
-        return new IllegalArgumentException(what + ": " + RootCause.message(cause), cause);
+    private static UserException unreadable(String what, Exception cause) {
+        return new UserException(what + ": " + RootCause.message(cause), cause);
     }
 
     public static PrivateKey privateKey(Path file) {
         try {
             var found = PemContent.load(file).getPrivateKey();
             if (found == null) {
-                throw new IllegalArgumentException("no private key in " + file);
+                throw new UserException("no private key in " + file);
             }
             return found;
         } catch (IOException | IllegalStateException e) {
@@ -133,11 +134,11 @@ public final class PemFiles {
         try {
             var found = PemContent.of(pem).getPrivateKey();
             if (found == null) {
-                throw new IllegalArgumentException("the text has no private key");
+                throw new UserException("the text has no private key");
             }
             return found;
         } catch (IllegalStateException e) {
-            throw new IllegalArgumentException("the private key cannot be read", e);
+            throw new UserException("the private key cannot be read", e);
         }
     }
 
@@ -145,7 +146,7 @@ public final class PemFiles {
     public static PublicKey publicKey(Path file) {
         var block = PemBlock.first(readFile(file), "PUBLIC KEY");
         if (block == null) {
-            throw new IllegalArgumentException("no public key in " + file);
+            throw new UserException("no public key in " + file);
         }
         var spec = new X509EncodedKeySpec(block.content());
         for (var algorithm : List.of("EC", "RSA")) {
@@ -157,7 +158,7 @@ public final class PemFiles {
                 throw new IllegalStateException(e);
             }
         }
-        throw new IllegalArgumentException("the public key in " + file + " is neither EC nor RSA");
+        throw new UserException("the public key in " + file + " is neither EC nor RSA");
     }
 
     private static String readFile(Path file) {

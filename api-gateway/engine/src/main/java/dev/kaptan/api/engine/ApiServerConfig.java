@@ -8,6 +8,7 @@ import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
@@ -53,7 +54,7 @@ public record ApiServerConfig(
 
         public Network {
             if (advertisePort < 1 || advertisePort > 65535) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "advertisePort must be between 1 and 65535, not " + advertisePort);
             }
         }
@@ -116,7 +117,7 @@ public record ApiServerConfig(
     public record ServiceAccountKeys(PrivateKey signing, PublicKey verification, String issuer) {
         public ServiceAccountKeys {
             if (issuer.isEmpty()) {
-                throw new IllegalArgumentException("issuer must not be empty");
+                throw new UserException("issuer must not be empty");
             }
         }
     }

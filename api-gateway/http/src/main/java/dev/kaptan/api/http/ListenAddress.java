@@ -1,5 +1,7 @@
 package dev.kaptan.api.http;
 
+import dev.kaptan.helpers.UserException;
+
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
@@ -13,7 +15,7 @@ public record ListenAddress(String host, int port) {
 
     public ListenAddress {
         if (host.isEmpty() || port < 0 || port > 65535) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'" + host + ":" + port + "' is not of the form host:port");
         }
     }
@@ -25,7 +27,7 @@ public record ListenAddress(String host, int port) {
             var host = text.substring(0, Math.max(0, colon)).replaceAll("^\\[|]$", "");
             return new ListenAddress(host, Integer.parseInt(text.substring(colon + 1)));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "' is not of the form host:port", e);
+            throw new UserException("'" + text + "' is not of the form host:port", e);
         }
     }
 
@@ -33,7 +35,7 @@ public record ListenAddress(String host, int port) {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("cannot resolve the host of '" + this + "'", e);
+            throw new UserException("cannot resolve the host of '" + this + "'", e);
         }
     }
 

@@ -19,6 +19,7 @@ import dev.kaptan.cluster.memory.IdleWait;
 import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.cluster.memory.Instrumentation;
 import dev.kaptan.cluster.memory.RealNodes;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.gateway.ClusterGateway;
 import dev.kaptan.observation.timeline.RecordingStore;
 import dev.kaptan.observation.timeline.Timeline;
@@ -75,7 +76,7 @@ public final class TestCluster implements AutoCloseable {
      *
      * @param settings returns the server's settings, given the cluster's clock
      * @param builder has the nodes and the selection of components
-     * @throws IllegalArgumentException if it names a component that does not exist
+     * @throws UserException if it names a component that does not exist
      */
     public TestCluster(Function<Clock, InMemoryServerSettings> settings, ClusterBuilder builder) {
         this(settings, builder, PodScript.NONE, Clock.systemUTC());

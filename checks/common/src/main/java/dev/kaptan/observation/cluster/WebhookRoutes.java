@@ -1,6 +1,7 @@
 package dev.kaptan.observation.cluster;
 
 import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public final class WebhookRoutes {
     /** Adds a route, and returns the action that removes it. */
     public Runnable add(String namespace, String service, URI target) {
         if (!target.toString().matches("https?://[^/?#]+/?")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the target must look like http://localhost:8080, not " + target);
         }
         var key = namespace + "/" + service;

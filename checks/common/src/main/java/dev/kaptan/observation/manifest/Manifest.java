@@ -2,6 +2,7 @@ package dev.kaptan.observation.manifest;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.cluster.UserClient;
 
 import org.jspecify.annotations.Nullable;
@@ -84,14 +85,14 @@ public record Manifest(String source, ObjectNode object) {
     }
 
     /**
-     * @throws IllegalArgumentException if the API server rejects the object; the message names the
+     * @throws UserException if the API server rejects the object; the message names the
      *     file
      */
     public void create(UserClient user) {
         try {
             user.create(object);
         } catch (ApiException rejection) {
-            throw new IllegalArgumentException(source + ": " + rejection.getMessage(), rejection);
+            throw new UserException(source + ": " + rejection.getMessage(), rejection);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.observation.process;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.host.FileTrees;
 
 import java.io.File;
@@ -114,7 +115,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /**
-     * @throws IllegalArgumentException if a word of a command names the user's own kubeconfig
+     * @throws UserException if a word of a command names the user's own kubeconfig
      */
     public static void requireNoOwnKubeconfig(List<String> words) {
         var own =
@@ -133,7 +134,7 @@ public final class Sandbox implements AutoCloseable {
                         .toList();
         for (var word : words) {
             if (own.stream().anyMatch(word::contains)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "'%s' names your own kubeconfig; write {kubeconfig} for that of the run"
                                 .formatted(word));
             }

@@ -1,5 +1,7 @@
 package dev.kaptan.exploration.judge;
 
+import dev.kaptan.helpers.UserException;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ public record RunSettings(
 
     public RunSettings {
         if (!quietPeriod.isPositive() || !timeout.isPositive()) {
-            throw new IllegalArgumentException("the quiet period and the timeout must be positive");
+            throw new UserException("the quiet period and the timeout must be positive");
         }
         ignoredFields = Map.copyOf(ignoredFields);
     }

@@ -8,6 +8,7 @@ import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
@@ -50,7 +51,7 @@ record Kustomization(Path directory, JsonNode fields) {
         try {
             return Yaml.parse(text.getBytes(StandardCharsets.UTF_8));
         } catch (MalformedBodyException malformed) {
-            throw new IllegalArgumentException(source + ": " + malformed.getMessage(), malformed);
+            throw new UserException(source + ": " + malformed.getMessage(), malformed);
         }
     }
 
@@ -108,7 +109,7 @@ record Kustomization(Path directory, JsonNode fields) {
      * Applies the patches to the directory's objects. One that selects by labels or annotations is
      * left out.
      *
-     * @throws IllegalArgumentException if a patch is malformed or does not fit its target
+     * @throws UserException if a patch is malformed or does not fit its target
      */
     void patch(List<Manifest> objects) throws IOException {
         for (var item : items("patchesStrategicMerge", "patches", "patchesJson6902").toList()) {
@@ -155,7 +156,7 @@ record Kustomization(Path directory, JsonNode fields) {
                                 : each);
             }
         } catch (ApiException | PatternSyntaxException | ClassCastException invalid) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     source + ": the patch cannot be applied: " + invalid.getMessage(), invalid);
         }
     }

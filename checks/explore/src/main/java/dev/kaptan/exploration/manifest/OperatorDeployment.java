@@ -1,6 +1,7 @@
 package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.ImageReference;
@@ -39,7 +40,7 @@ public record OperatorDeployment(Manifest manifest) {
      * Returns the only Deployment, or else the first that is named like an operator.
      *
      * @param option for the error
-     * @throws IllegalArgumentException if there is none
+     * @throws UserException if there is none
      */
     static OperatorDeployment among(List<Manifest> manifests, String option) {
         var found =
@@ -55,7 +56,7 @@ public record OperatorDeployment(Manifest manifest) {
                                                 .isEmpty())
                         .toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException(option + " has no Deployment with a container");
+            throw new UserException(option + " has no Deployment with a container");
         }
         return new OperatorDeployment(
                 found.stream()

@@ -3,6 +3,7 @@ package dev.kaptan.exploration.manifest;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.memory.IdleWait;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
@@ -42,7 +43,7 @@ public record OperatorInstaller(
      * Creates the namespaces, CRDs, roles, further objects, the operator's Pod and the webhook
      * configurations.
      *
-     * @throws IllegalArgumentException if the API server rejects one
+     * @throws UserException if the API server rejects one
      */
     public void install(TestCluster cluster) {
         var user = new UserClient(cluster);
@@ -83,7 +84,7 @@ public record OperatorInstaller(
     /**
      * Creates only the namespaces, roles and further objects, in a cluster that has the CRDs.
      *
-     * @throws IllegalArgumentException if the API server rejects one
+     * @throws UserException if the API server rejects one
      */
     public void installObjects(TestCluster cluster) {
         var user = new UserClient(cluster);
@@ -128,7 +129,7 @@ public record OperatorInstaller(
             cluster.createNamespace(name);
         } catch (ApiException rejection) {
             if (rejection.code() != HttpURLConnection.HTTP_CONFLICT) { // a test has created it
-                throw new IllegalArgumentException(rejection.getMessage(), rejection);
+                throw new UserException(rejection.getMessage(), rejection);
             }
         }
     }
@@ -211,7 +212,7 @@ public record OperatorInstaller(
                                                     : List.of(),
                                     TIMEOUT)
                             .isEmpty()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "%s: %s was not established; another CRD may have the same names"
                                 .formatted(crd.source(), crd.name()));
             }

@@ -2,6 +2,7 @@ package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ public record OperatorManifests(
      * Sorts and places the objects. If some samples are custom resources, the others become part of
      * the setup.
      *
-     * @throws IllegalArgumentException if an option has no object of its kind, or a kind is unknown
+     * @throws UserException if an option has no object of its kind, or a kind is unknown
      */
     public static OperatorManifests of(Sources sources) {
         var crds = only(CRD, "--crds", sources.crds());
@@ -235,7 +236,7 @@ public record OperatorManifests(
     private static List<Manifest> only(String kinds, @Nullable String option, List<Manifest> all) {
         var found = all.stream().filter(each -> each.kind().matches(kinds)).toList();
         if (option != null && found.isEmpty() && !all.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     option + " has no " + kinds.replaceAll("\\(.*\\)", ""));
         }
         return distinct(found.stream());
@@ -278,7 +279,7 @@ public record OperatorManifests(
                 : definition(crds, manifest)
                         .map(crd -> Json.text(crd.object(), "spec", "scope").equals("Namespaced"))
                         .orElseThrow(() ->
-                                new IllegalArgumentException(
+                                new UserException(
                                         "%s: no matches for kind \"%s\" in version \"%s\"; add its CRD with --crds"
                                                 .formatted(
                                                         manifest.source(),

@@ -2,6 +2,7 @@ package dev.kaptan.exploration.manifest;
 
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
@@ -28,7 +29,7 @@ public final class OperatorRelease {
 
     /**
      * @param given the objects of the other options
-     * @throws IllegalArgumentException if there is no Deployment
+     * @throws UserException if there is no Deployment
      */
     public OperatorRelease(List<Manifest> objects, OperatorManifests.Sources given) {
         this.given = given;

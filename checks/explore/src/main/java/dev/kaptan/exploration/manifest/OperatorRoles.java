@@ -3,6 +3,7 @@ package dev.kaptan.exploration.manifest;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.plugin.authentication.User;
 
@@ -37,13 +38,13 @@ public record OperatorRoles(
      * The operator is the preferred ServiceAccount if that has a binding, or else the one with the
      * most. Without any, it gets all roles.
      *
-     * @throws IllegalArgumentException if there is no role
+     * @throws UserException if there is no role
      */
     static OperatorRoles of(List<Manifest> manifests, String namespace, String preferred) {
         var roles =
                 manifests.stream().filter(each -> each.kind().matches("(Cluster)?Role")).toList();
         if (roles.isEmpty()) {
-            throw new IllegalArgumentException("--rbac has no Role or ClusterRole");
+            throw new UserException("--rbac has no Role or ClusterRole");
         }
         var given =
                 manifests.stream()

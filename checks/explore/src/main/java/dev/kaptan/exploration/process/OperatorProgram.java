@@ -1,5 +1,6 @@
 package dev.kaptan.exploration.process;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.process.Sandbox;
 
 import org.jspecify.annotations.Nullable;
@@ -30,16 +31,16 @@ public record OperatorProgram(
     static final String ARGUMENTS = "{args}";
 
     /**
-     * @throws IllegalArgumentException if a command names the user's own kubeconfig
+     * @throws UserException if a command names the user's own kubeconfig
      */
     public OperatorProgram {
         command = List.copyOf(command);
         if (command.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the operator's command is missing; put it after --");
         }
         if (jobs < 1) {
-            throw new IllegalArgumentException("--jobs must be at least 1");
+            throw new UserException("--jobs must be at least 1");
         }
         Sandbox.requireNoOwnKubeconfig(
                 Stream.concat(command.stream(), Stream.ofNullable(test)).toList());

@@ -9,6 +9,7 @@ import dev.kaptan.agent.reference.ResourceFieldResolver;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.exploration.manifest.OperatorDeployment;
+import dev.kaptan.helpers.UserException;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -67,7 +68,7 @@ record PodEnvironment(
      *
      * @param volumes a new directory for them
      * @param certificates stands in for a Secret that no manifest has, as cert-manager creates it
-     * @throws IllegalArgumentException if a variable refers to an object that does not exist
+     * @throws UserException if a variable refers to an object that does not exist
      */
     static PodEnvironment of(
             OperatorDeployment deployment,
@@ -118,7 +119,7 @@ record PodEnvironment(
             paths.keySet().removeIf(each -> wouldHideFiles(each, scratch.contains(each), volumes));
             return new PodEnvironment(arguments, variables, paths);
         } catch (PodConfigException missing) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s: %s; add it with --setup"
                             .formatted(deployment.manifest().source(), missing.getMessage()),
                     missing);
@@ -175,7 +176,7 @@ record PodEnvironment(
     private static Path within(Path volume, String path) {
         var resolved = volume.toAbsolutePath().resolve(path).normalize();
         if (!resolved.startsWith(volume.toAbsolutePath().normalize())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the path %s in a volume must be relative, without '..'".formatted(path));
         }
         return resolved;

@@ -6,6 +6,7 @@ import dev.kaptan.exploration.judge.RunSettings;
 import dev.kaptan.exploration.manifest.OperatorInstaller;
 import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.run.Testbed;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.process.ApiEndpoint;
 import dev.kaptan.observation.process.ProcessTree;
@@ -70,7 +71,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
      * @param clusters starts a cluster that advertises the given port
      * @param realNodes those of the clusters, which then exist one after the other; null if their
      *     nodes are simulated
-     * @throws IllegalArgumentException if the webhook port is in use, or a certificate would
+     * @throws UserException if the webhook port is in use, or a certificate would
      *     replace a file
      */
     public ProcessTestbeds(
@@ -86,7 +87,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         this.settings = settings;
         this.clusters = clusters;
         if (manifests.hasWebhooks() && OperatorProcess.isListening(program.webhookPort())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the webhook port %d is in use; stop the program that listens there"
                             .formatted(program.webhookPort()));
         }
@@ -101,7 +102,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
             }
             namespaces = new Namespaces(first.operator());
             if (realNodes != null && !namespaces.areAvailable()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "the operator cannot use the cluster's DNS, because this host allows no"
                                 + " mount namespace");
             }
@@ -119,7 +120,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
         for (var file : webhookFiles.entrySet()) {
             var target = directory.resolve(file.getKey());
             if (Files.exists(target)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         target + " exists; move it away, or choose another --webhook-cert-dir");
             }
             cleanups.add(() -> Files.deleteIfExists(target));
@@ -266,7 +267,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
     /**
      * Must not be called for more testbeds at once than are allowed.
      *
-     * @throws IllegalArgumentException if the API server rejects a manifest
+     * @throws UserException if the API server rejects a manifest
      */
     @Override
     public Testbed get() {

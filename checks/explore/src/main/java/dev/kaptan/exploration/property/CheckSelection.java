@@ -1,5 +1,7 @@
 package dev.kaptan.exploration.property;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -31,11 +33,11 @@ public record CheckSelection(
                         : EnumSet.of(
                                 Property.of(replay), Property.DETERMINISTIC, Property.PERMISSIONS);
         if (budget < 1 || edits < 0) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the budget must be at least 1, and the number of edits at least 0");
         }
         if (time != null && !time.isPositive()) {
-            throw new IllegalArgumentException("the time must be positive");
+            throw new UserException("the time must be positive");
         }
     }
 
@@ -43,7 +45,7 @@ public record CheckSelection(
      * Returns the properties that the user has selected by their IDs.
      *
      * @param only empty for all
-     * @throws IllegalArgumentException if an ID is unknown, or one of {@code only} cannot be
+     * @throws UserException if an ID is unknown, or one of {@code only} cannot be
      *     checked
      */
     public static Set<Property> properties(
@@ -51,11 +53,11 @@ public record CheckSelection(
         var wanted = only.stream().map(Property::of).toList();
         for (var each : wanted) {
             if (each == Property.PERMISSIONS && !hasRoles) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "checking permissions needs the operator's roles (--rbac)");
             }
             if (hasTest && each.needsSamples()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "checking %s needs the generated scenarios, which a test replaces"
                                 .formatted(each.id()));
             }
@@ -79,7 +81,7 @@ public record CheckSelection(
     /**
      * Returns the checks of one property that run.
      *
-     * @throws IllegalArgumentException if the check to replay is not among them
+     * @throws UserException if the check to replay is not among them
      */
     public List<Check> select(Property property, List<Check> all) {
         if (!property.hasOwnRuns() || !properties.contains(property)) {
@@ -89,12 +91,12 @@ public record CheckSelection(
     }
 
     /**
-     * @throws IllegalArgumentException if none has the ID to replay
+     * @throws UserException if none has the ID to replay
      */
     <T> T replayed(List<T> all, Function<T, String> id) {
         var ids = all.stream().map(id).toList();
         if (!ids.contains(replay)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is no check %s; those of its property are:%n  %s"
                             .formatted(replay, String.join("\n  ", ids)));
         }

@@ -1,5 +1,7 @@
 package dev.kaptan.exploration.property;
 
+import dev.kaptan.helpers.UserException;
+
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,14 +62,14 @@ public enum Property {
     /**
      * Returns the property that an ID starts with.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws UserException if there is none
      */
     public static Property of(String id) {
         return Stream.of(values())
                 .filter(each -> (id + ":").startsWith(each.id() + ":"))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException(
+                        new UserException(
                                 "'%s' names no property; they are %s"
                                         .formatted(
                                                 id,

@@ -2,6 +2,7 @@ package dev.kaptan.exploration.property;
 
 import dev.kaptan.exploration.judge.Step;
 import dev.kaptan.exploration.manifest.OperatorManifests;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.state.ObjectState;
 import dev.kaptan.observation.timeline.ObjectFields;
@@ -30,7 +31,7 @@ public final class Subject {
 
     /**
      * @param hasTest whether the user's test replaces the generated scenarios
-     * @throws IllegalArgumentException if there is nothing to explore
+     * @throws UserException if there is nothing to explore
      */
     public Subject(
             OperatorManifests manifests,
@@ -38,11 +39,11 @@ public final class Subject {
             boolean hasRealPods,
             CheckSelection selection) {
         if (manifests.samples().isEmpty() && !hasTest) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is nothing to explore: give samples (--apply) or a test (--test)");
         }
         if (hasTest && !manifests.sequence().isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a test replaces the generated scenarios, and with them the later versions of"
                             + " the samples (--then)");
         }

@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.memory.IdleWait;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
@@ -60,7 +61,7 @@ final class ApiAccess {
      *
      * @param purpose continues "cannot"
      * @return null if the server rejects them for good
-     * @throws IllegalArgumentException if every attempt fails
+     * @throws UserException if every attempt fails
      */
     static <T> @Nullable T unlessRejected(String purpose, Supplier<T> requests) {
         for (int attempt = 1; ; attempt++) {
@@ -73,7 +74,7 @@ final class ApiAccess {
                     return null;
                 }
                 if (attempt == ATTEMPTS) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "cannot " + purpose + ": " + e.getMessage(), e);
                 }
             }

@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal.cluster;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 
@@ -27,11 +28,11 @@ public record ClusterSetup(
         Set<String> provided) {
 
     /**
-     * @throws IllegalArgumentException if there would be no node
+     * @throws UserException if there would be no node
      */
     public ClusterSetup {
         if (nodes < 1) {
-            throw new IllegalArgumentException("--nodes must be at least 1");
+            throw new UserException("--nodes must be at least 1");
         }
     }
 

@@ -11,6 +11,7 @@ import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
 import dev.kaptan.cluster.memory.InMemoryBackend;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.TestCluster;
@@ -74,7 +75,7 @@ public final class RehearsalCluster implements AutoCloseable {
      *
      * @param namespace that of objects without one
      * @param secrets receives every object
-     * @throws IllegalArgumentException if the snapshot is unusable, or an object of the setup is
+     * @throws UserException if the snapshot is unusable, or an object of the setup is
      *     refused
      */
     public RehearsalCluster(
@@ -136,13 +137,13 @@ public final class RehearsalCluster implements AutoCloseable {
     /**
      * Creates objects as an administrator would.
      *
-     * @throws IllegalArgumentException if one is refused
+     * @throws UserException if one is refused
      */
     public void add(List<Manifest> manifests) {
         manifests.forEach(each -> secrets.add(each.object()));
         var errors = new ObjectImporter(api, assumptions, namespace).create(manifests);
         if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(errors.getFirst());
+            throw new UserException(errors.getFirst());
         }
     }
 
@@ -301,7 +302,7 @@ public final class RehearsalCluster implements AutoCloseable {
      * Lets Pods become ready, supplies what they lack, and returns once a jump of the clock changes
      * nothing.
      *
-     * @throws IllegalArgumentException if the cluster does not come to rest
+     * @throws UserException if the cluster does not come to rest
      */
     public void settle() throws InterruptedException {
         pods.delayReadiness(false);
@@ -311,7 +312,7 @@ public final class RehearsalCluster implements AutoCloseable {
             cluster.nodes().resync();
             do {
                 if (!deadline.pause(Duration.ofMillis(1))) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "the cluster has not settled within %s; it is busy with %s"
                                     .formatted(GoDuration.format(TIMEOUT), cluster.busy()));
                 }
@@ -401,7 +402,7 @@ public final class RehearsalCluster implements AutoCloseable {
      *
      * @param alsoCreate whether to create it too, under another name and in a dry run
      * @return null if it does not exist, or the API server rejects the manifest
-     * @throws IllegalArgumentException if neither is known
+     * @throws UserException if neither is known
      */
     public Transition.@Nullable Comparison compare(
             ObjectRef ref, Manifest manifest, boolean alsoCreate) {

@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.gitops;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.tool.Charts;
@@ -167,7 +168,7 @@ final class ArgoDeclarations {
                 .filter(each -> path.startsWith("$" + Json.text(each, "ref") + "/"))
                 .findFirst()
                 .orElseThrow(
-                        () -> new IllegalArgumentException("no source has the ref of " + path));
+                        () -> new UserException("no source has the ref of " + path));
     }
 
     /** Of several sources with the same object, the last one counts. */
@@ -177,7 +178,7 @@ final class ArgoDeclarations {
         Version.Chart first = null;
         for (var source : sources) {
             if (source.has("plugin")) {
-                throw new IllegalArgumentException("its source needs a plugin, which is not run");
+                throw new UserException("its source needs a plugin, which is not run");
             }
             var url = Json.text(source, "repoURL");
             var path = Json.text(source, "path");
@@ -215,7 +216,7 @@ final class ArgoDeclarations {
             } else {
                 for (var file : manifestFiles(tree, local, source)) {
                     if (file.toString().endsWith(".jsonnet")) {
-                        throw new IllegalArgumentException(
+                        throw new UserException(
                                 tree.nameOf(file) + " is Jsonnet, which is not run");
                     }
                     own.addAll(ManifestDocuments.read(file, tree.nameOf(file)));
@@ -235,7 +236,7 @@ final class ArgoDeclarations {
         var charts = new Charts(tools);
         var helm = source.path("helm");
         if (helm.has("fileParameters")) {
-            throw new IllegalArgumentException("fileParameters are not supported");
+            throw new UserException("fileParameters are not supported");
         }
         var names = Json.strings(helm.path("valueFiles"));
         var directory =
@@ -255,7 +256,7 @@ final class ArgoDeclarations {
             if (Files.exists(file)) {
                 values.add("--values=" + file);
             } else if (!helm.path("ignoreMissingValueFiles").asBoolean(false)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "the values file %s does not exist".formatted(name));
             }
         }

@@ -3,6 +3,7 @@ package dev.kaptan.rehearsal.gitops;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.tool.Charts;
@@ -105,7 +106,7 @@ final class FluxDeclarations {
             throws IOException, InterruptedException {
         if (!Json.text(source, "kind").equals("GitRepository")
                 || Json.at(source, "spec", "ref").has("semver")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "its source %s is not supported".formatted(ObjectRef.of(source)));
         }
         return SourceTree.fetch(Json.text(source, "spec", "url"), revisionOf(source), tools);
@@ -355,7 +356,7 @@ final class FluxDeclarations {
     private static Path pull(Charts charts, JsonNode source, JsonNode chart, boolean artifact)
             throws IOException, InterruptedException {
         if (source.isMissingNode()) {
-            throw new IllegalArgumentException("the source of its chart is not in the repository");
+            throw new UserException("the source of its chart is not in the repository");
         }
         var url = Json.text(source, "spec", "url");
         var options =
@@ -386,7 +387,7 @@ final class FluxDeclarations {
             var source = Json.text(reference, "kind") + "/" + Json.text(reference, "name");
             var text = data.get(key);
             if (text == null && !data.isEmpty()) {
-                throw new IllegalArgumentException("%s has no key %s".formatted(source, key));
+                throw new UserException("%s has no key %s".formatted(source, key));
             }
             if (reference.has("targetPath")) {
                 assignments.add(

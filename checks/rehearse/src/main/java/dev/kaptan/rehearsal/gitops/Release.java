@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal.gitops;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
@@ -55,7 +56,7 @@ public record Release(
     @FunctionalInterface
     public interface Source {
         /**
-         * @throws IllegalArgumentException if that fails, or is not supported
+         * @throws UserException if that fails, or is not supported
          */
         Version resolve(Tools tools, String kubernetesVersion)
                 throws IOException, InterruptedException;

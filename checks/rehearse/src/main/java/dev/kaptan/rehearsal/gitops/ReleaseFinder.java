@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.gitops;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.tool.Kustomizations;
@@ -178,7 +179,7 @@ final class ReleaseFinder {
             case HELM_RELEASE -> new FluxDeclarations(repository, scope, object).helmRelease();
             case APPLICATION -> new ArgoDeclarations(repository, object).application();
             case null, default ->
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "the releases that it generates or installs are not supported");
         };
     }

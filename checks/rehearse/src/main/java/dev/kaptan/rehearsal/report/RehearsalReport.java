@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.report;
 
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.rehearsal.judge.UpgradeFinding;
 import dev.kaptan.rehearsal.judge.Verdict;
@@ -45,7 +46,7 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
 
         /**
          * @param names verdicts, or {@code warning} for all
-         * @throws IllegalArgumentException if one is unknown
+         * @throws UserException if one is unknown
          */
         public static Policy of(Baseline baseline, List<String> names) {
             var failOn = EnumSet.noneOf(Verdict.class);
@@ -55,7 +56,7 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
                                 .filter(each -> name.equals("warning") || each.id().equals(name))
                                 .toList();
                 if (named.isEmpty()) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "'%s' is no verdict; name warning, or some of %s"
                                     .formatted(
                                             name,

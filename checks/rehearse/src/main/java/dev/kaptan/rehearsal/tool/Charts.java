@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.judge.Transition;
@@ -51,7 +52,7 @@ public final class Charts {
      *
      * @param repository a URL
      * @param version empty for the latest
-     * @throws IllegalArgumentException if it cannot be fetched
+     * @throws UserException if it cannot be fetched
      */
     public Path pull(String repository, String name, String version, List<String> options)
             throws IOException, InterruptedException {
@@ -66,7 +67,7 @@ public final class Charts {
                     options);
         }
         if (!repository.matches("https?://.+")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     failure + ": only http, https and oci are supported");
         }
         return pullReference(
@@ -109,7 +110,7 @@ public final class Charts {
                                             Tools.INHERITED));
                     try (var files = Files.list(directory)) {
                         return files.findFirst()
-                                .orElseThrow(() -> new IllegalArgumentException(failure));
+                                .orElseThrow(() -> new UserException(failure));
                     }
                 });
     }
@@ -162,10 +163,10 @@ public final class Charts {
                             ? Json.object()
                             : Json.parseObject(Files.readAllBytes(file));
         } catch (MalformedBodyException e) {
-            throw new IllegalArgumentException(tree.nameOf(file) + " is no JSON object", e);
+            throw new UserException(tree.nameOf(file) + " is no JSON object", e);
         }
         if (namesFile(schema, Json.text(schema, "$id").matches("https?://.*"))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a reference in %s leads outside the repository".formatted(tree.nameOf(file)));
         }
     }
@@ -203,7 +204,7 @@ public final class Charts {
     private Path complete(SourceTree tree, Path chart, Path spare, List<Path> parents)
             throws IOException, InterruptedException {
         if (parents.contains(chart)) {
-            throw new IllegalArgumentException(tree.nameOf(chart) + " depends on itself");
+            throw new UserException(tree.nameOf(chart) + " depends on itself");
         }
         var added = new LinkedHashMap<String, Path>();
         for (var dependency : read(chart.resolve("Chart.yaml")).path("dependencies")) {
@@ -337,7 +338,7 @@ public final class Charts {
     /**
      * Parses values, which are empty if the text has none.
      *
-     * @throws IllegalArgumentException if it is no mapping; the message does not quote it
+     * @throws UserException if it is no mapping; the message does not quote it
      */
     public static JsonNode values(String text, String source) {
         try {
@@ -348,7 +349,7 @@ public final class Charts {
         } catch (MalformedBodyException mayQuoteASecret) {
             // It is reported below.
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "the values of %s are no YAML mapping".formatted(source));
     }
 

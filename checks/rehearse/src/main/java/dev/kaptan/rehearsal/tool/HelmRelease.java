@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal.tool;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
@@ -26,7 +27,7 @@ public final class HelmRelease {
     /**
      * Returns the objects and hooks of a revision, each with its template.
      *
-     * @throws IllegalArgumentException if the Secret is not in Helm's format
+     * @throws UserException if the Secret is not in Helm's format
      */
     public static List<Manifest> manifests(JsonNode secret) {
         var base64 = Base64.getDecoder();
@@ -45,7 +46,7 @@ public final class HelmRelease {
             }
             return manifests;
         } catch (IOException | MalformedBodyException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the Secret %s is not a release of Helm"
                             .formatted(Json.text(secret, "metadata", "name")),
                     e);

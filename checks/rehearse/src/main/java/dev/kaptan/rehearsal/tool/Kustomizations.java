@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.tool;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.timeline.ObjectFields;
 
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ public final class Kustomizations {
     /**
      * Returns the files that a build of a directory reads.
      *
-     * @throws IllegalArgumentException if one is outside the tree
+     * @throws UserException if one is outside the tree
      */
     public static Set<Path> inputs(SourceTree tree, Path directory) throws IOException {
         var found = new TreeSet<Path>();
@@ -140,12 +141,12 @@ public final class Kustomizations {
      *
      * @param overlay further fields of a kustomization, whose components are relative to the
      *     directory
-     * @throws IllegalArgumentException if it does not build
+     * @throws UserException if it does not build
      */
     public static String build(SourceTree tree, Path directory, ObjectNode overlay, Tools tools)
             throws IOException, InterruptedException {
         if (!Files.exists(directory)) {
-            throw new IllegalArgumentException(tree.nameOf(directory) + " does not exist");
+            throw new UserException(tree.nameOf(directory) + " does not exist");
         }
         var inputs = inputs(tree, directory, overlay);
         return Files.readString(
@@ -157,7 +158,7 @@ public final class Kustomizations {
                                 var fields =
                                         isKustomization(file) ? Charts.read(file) : Json.object();
                                 if (fields.has("helmCharts")) {
-                                    throw new IllegalArgumentException(
+                                    throw new UserException(
                                             "the generator helmCharts in %s is not supported"
                                                     .formatted(tree.nameOf(file)));
                                 }
@@ -201,12 +202,12 @@ public final class Kustomizations {
     /**
      * Returns the files that a build with an overlay reads.
      *
-     * @throws IllegalArgumentException if one is outside the tree
+     * @throws UserException if one is outside the tree
      */
     public static Set<Path> inputs(SourceTree tree, Path directory, JsonNode overlay)
             throws IOException {
         if (ObjectFields.at(overlay, "patches.path").anyMatch(JsonNode::isString)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a patch of a Kustomization or an Application must be inline");
         }
         var found = inputs(tree, directory);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 
 import tools.jackson.databind.JsonNode;
@@ -32,7 +33,7 @@ public final class ManifestDocuments {
     /**
      * Reads a file, or all manifests below a directory.
      *
-     * @throws IllegalArgumentException if one is malformed
+     * @throws UserException if one is malformed
      */
     public static List<Manifest> read(Path path, String label) throws IOException {
         var found = new ArrayList<Manifest>();
@@ -62,7 +63,7 @@ public final class ManifestDocuments {
     /**
      * Returns the objects of a text, flattening lists. Helm's comments override the source.
      *
-     * @throws IllegalArgumentException if it is malformed
+     * @throws UserException if it is malformed
      */
     public static List<Manifest> parse(String source, String text) {
         var found = new ArrayList<Manifest>();
@@ -78,7 +79,7 @@ public final class ManifestDocuments {
                 ManifestParser.documents(own, document).forEach(each -> add(own, each, found));
             } catch (ManifestException malformed) {
                 // Further lines, and so the cause, quote the document, which may be a Secret.
-                throw new IllegalArgumentException(
+                throw new UserException(
                         String.valueOf(malformed.getMessage()).lines().findFirst().orElse(own));
             }
         }
@@ -93,7 +94,7 @@ public final class ManifestDocuments {
                 && object.has("apiVersion")) {
             found.add(new Manifest(source, object));
         } else if (!document.isNull() && !(document.isObject() && document.isEmpty())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     source + ": expected an object with apiVersion and kind");
         }
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal.tool;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Sha256;
 
 import java.io.IOException;
@@ -91,7 +92,7 @@ public record SourceTree(Path root, Set<Path> ignored) {
     /**
      * Returns a copy of a revision.
      *
-     * @throws IllegalArgumentException if it does not exist
+     * @throws UserException if it does not exist
      */
     public SourceTree at(String revision, Tools tools) throws IOException, InterruptedException {
         return new SourceTree(
@@ -128,7 +129,7 @@ public record SourceTree(Path root, Set<Path> ignored) {
     /**
      * Returns a revision of another repository.
      *
-     * @throws IllegalArgumentException if it cannot be fetched
+     * @throws UserException if it cannot be fetched
      */
     public static SourceTree fetch(String url, String revision, Tools tools)
             throws IOException, InterruptedException {
@@ -169,13 +170,13 @@ public record SourceTree(Path root, Set<Path> ignored) {
     /**
      * Resolves a path that a file of the tree names. It need not exist.
      *
-     * @throws IllegalArgumentException if it leads outside
+     * @throws UserException if it leads outside
      */
     public Path resolve(Path directory, String name) throws IOException {
         var path = directory.resolve(name);
         var real = Files.exists(path) ? path.toRealPath() : path.normalize();
         if (!real.startsWith(root) || !path.normalize().startsWith(root)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s in %s leads outside the repository".formatted(name, nameOf(directory)));
         }
         return real;
@@ -184,7 +185,7 @@ public record SourceTree(Path root, Set<Path> ignored) {
     /**
      * Returns a file, or those below a directory, except Git's own.
      *
-     * @throws IllegalArgumentException if a link leads outside
+     * @throws UserException if a link leads outside
      */
     public Set<Path> files(Path path) throws IOException {
         var found = new TreeSet<Path>();

@@ -1,5 +1,7 @@
 package dev.kaptan.rehearsal.tool;
 
+import dev.kaptan.helpers.UserException;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,23 +32,23 @@ public record ToolSettings(
                     Pattern.DOTALL);
 
     /**
-     * @throws IllegalArgumentException if a name is invalid, or an option would leave the rehearsal
+     * @throws UserException if a name is invalid, or an option would leave the rehearsal
      */
     public ToolSettings {
         values = List.copyOf(values);
         assignments = List.copyOf(assignments);
         options = List.copyOf(options);
         if (!namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'%s' is not the name of a namespace".formatted(namespace));
         }
         if (!release.matches("[a-z0-9][-a-z0-9.]*")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'%s' is not the name of a release".formatted(release));
         }
         for (var option : options) {
             if (REFUSED.matcher(option).matches()) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "%s cannot be passed on: a rehearsal chooses the cluster and the namespace, installs for real, and changes no chart"
                                 .formatted(option.replaceFirst("(?s)=.*", "")));
             }

@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.tool;
 
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.manifest.Manifest;
@@ -192,12 +193,12 @@ public final class Tools implements AutoCloseable {
         }
     }
 
-    private IllegalArgumentException missing(String program, @Nullable Throwable cause) {
+    private UserException missing(String program, @Nullable Throwable cause) {
         var option =
                 program.equals(settings.helm())
                         ? ", or name it with --helm"
                         : program.equals(settings.kubectl()) ? ", or name it with --kubectl" : "";
-        return new IllegalArgumentException(
+        return new UserException(
                 "cannot run %s: install it on the PATH%s".formatted(program, option), cause);
     }
 
@@ -215,7 +216,7 @@ public final class Tools implements AutoCloseable {
                 }
             } while (deadline.pause(POLL_INTERVAL));
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "%s did not end within %s"
                         .formatted(command.getFirst(), GoDuration.format(TIMEOUT)));
     }
@@ -224,7 +225,7 @@ public final class Tools implements AutoCloseable {
      * Runs a program that has no cluster, and returns the file with its standard output.
      *
      * @param failure begins the message if it fails
-     * @throws IllegalArgumentException if it fails
+     * @throws UserException if it fails
      */
     public Path outputOf(String failure, List<String> command, Map<String, String> more)
             throws InterruptedException {
@@ -242,7 +243,7 @@ public final class Tools implements AutoCloseable {
             throw missing(command.getFirst(), null);
         }
         if (!output.succeeded()) {
-            throw new IllegalArgumentException(failure + ": " + output.error());
+            throw new UserException(failure + ": " + output.error());
         }
         return file;
     }
@@ -276,7 +277,7 @@ public final class Tools implements AutoCloseable {
     /**
      * Returns what a chart renders to without a cluster.
      *
-     * @throws IllegalArgumentException if it does not render
+     * @throws UserException if it does not render
      */
     public List<Manifest> render(Version.Chart chart, String kubernetesVersion)
             throws IOException, InterruptedException {

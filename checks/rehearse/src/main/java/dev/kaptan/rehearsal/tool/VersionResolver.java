@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.tool;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class VersionResolver {
     /**
      * Resolves a path, or a reference to a chart with an optional {@code @VERSION}.
      *
-     * @throws IllegalArgumentException if it is neither, or cannot be fetched or rendered
+     * @throws UserException if it is neither, or cannot be fetched or rendered
      */
     public Version resolve(String argument) throws IOException, InterruptedException {
         var path = Path.of(argument);
@@ -44,7 +45,7 @@ public final class VersionResolver {
                 || (!argument.contains("://")
                         && (Files.isDirectory(path.getName(0))
                                 || argument.matches(".*\\.(ya?ml|json|tgz)")))) {
-            throw new IllegalArgumentException(argument + " does not exist");
+            throw new UserException(argument + " does not exist");
         }
         var label = SourceTree.withoutCredentials(argument);
         var archive =
@@ -60,12 +61,12 @@ public final class VersionResolver {
      * Resolves a path as it was in a Git revision, together with the values files that it had.
      *
      * @return null if the revision does not have the path
-     * @throws IllegalArgumentException if the revision does not exist
+     * @throws UserException if the revision does not exist
      */
     public @Nullable Version resolve(String argument, String revision)
             throws IOException, InterruptedException {
         if (!Files.exists(Path.of(argument))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     argument + " does not exist; --since needs a path in a Git repository");
         }
         var path = Path.of(argument).toRealPath();
@@ -90,7 +91,7 @@ public final class VersionResolver {
             return version;
         }
         if (!(version instanceof Version.Chart chart)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s is no chart, and so takes no values".formatted(version.label()));
         }
         var values = new ArrayList<>(chart.values());
@@ -126,7 +127,7 @@ public final class VersionResolver {
                                 Map.of());
         var manifests = ManifestDocuments.read(applied, label);
         if (manifests.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     label + " is no chart or kustomization, and has no manifests");
         }
         return manifests.stream()

@@ -1,5 +1,6 @@
 package dev.kaptan.cluster.component;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Cleanups;
 
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class ComponentManager implements AutoCloseable {
     /**
      * Starts those of the named components that are not running.
      *
-     * @throws IllegalArgumentException if there is no component of a name
+     * @throws UserException if there is no component of a name
      * @throws StartupException for the first component that fails; the others keep running
      */
     public void start(Collection<String> names) {
@@ -99,7 +100,7 @@ public final class ComponentManager implements AutoCloseable {
     /**
      * Stops those of the named components that are running.
      *
-     * @throws IllegalArgumentException if there is no component of a name
+     * @throws UserException if there is no component of a name
      */
     public void stop(Collection<String> names) {
         lifecycle.lock();
@@ -120,7 +121,7 @@ public final class ComponentManager implements AutoCloseable {
         var known = names();
         for (var name : names) {
             if (!known.contains(name)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "there is no component '%s'; the components are %s"
                                 .formatted(name, String.join(", ", known)));
             }

@@ -1,6 +1,7 @@
 package dev.kaptan.cluster.component;
 
 import dev.kaptan.controller.ControllerManager;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.controller.ControllerPlugin;
 
@@ -30,7 +31,7 @@ public record ComponentSelection(
                     SimulatedNodesComponent.NAME);
 
     /**
-     * @throws IllegalArgumentException if a name is not that of a component, controller or plugin
+     * @throws UserException if a name is not that of a component, controller or plugin
      */
     public ComponentSelection {
         disabled = Set.copyOf(disabled);
@@ -46,7 +47,7 @@ public record ComponentSelection(
                 var known = new ArrayList<>(COMPONENTS);
                 plugins.all().forEach(plugin -> known.add(plugin.name()));
                 known.addAll(ControllerManager.controllerNames());
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "there is no component '%s'; the components are %s"
                                 .formatted(name, String.join(", ", known)));
             }

@@ -1,6 +1,7 @@
 package dev.kaptan.cluster.memory;
 
 import dev.kaptan.client.workqueue.DelayScheduler;
+import dev.kaptan.helpers.UserException;
 
 import org.slf4j.LoggerFactory;
 
@@ -59,11 +60,11 @@ public final class AdvanceableClock extends Clock implements DelayScheduler, Aut
     /**
      * Advances the clock.
      *
-     * @throws IllegalArgumentException if the duration is negative or exceeds 1,000 years
+     * @throws UserException if the duration is negative or exceeds 1,000 years
      */
     public void advance(Duration by) {
         if (by.isNegative() || by.compareTo(MAX_DELAY) > 0) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the clock advances by 0 to 1,000 years, not by " + by);
         }
         lock.lock();

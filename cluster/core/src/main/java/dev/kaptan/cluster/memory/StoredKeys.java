@@ -9,6 +9,7 @@ import dev.kaptan.api.engine.storage.encryption.SecretKeyRing;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.pki.CertificateAuthority;
+import dev.kaptan.helpers.UserException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ record StoredKeys(KeyValueStore store, SecretKeyRing ring) {
      * Encrypts the signing keys and all Secrets as the ring says, and removes their earlier values.
      * Each write stands alone, so the next start completes an interrupted run.
      *
-     * @throws IllegalArgumentException before the first write, if a value needs another key
+     * @throws UserException before the first write, if a value needs another key
      */
     void reencrypt() {
         var signingKeys = store.list(PREFIX, null, 0, 0).entries();
@@ -44,7 +45,7 @@ record StoredKeys(KeyValueStore store, SecretKeyRing ring) {
                 .filter(entry -> !ring.hasKeyOf(entry.value()))
                 .findFirst()
                 .ifPresent(entry -> {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             entry.key()
                                     + " is encrypted with a key that kaptan.cluster.encryption-keys"
                                     + " lacks");

@@ -1,5 +1,7 @@
 package dev.kaptan.cluster.pki;
 
+import dev.kaptan.helpers.UserException;
+
 import java.util.List;
 import java.util.Set;
 
@@ -37,7 +39,7 @@ public record CertificateProfile(
 
     public CertificateProfile {
         if (commonName.isBlank()) {
-            throw new IllegalArgumentException("commonName of a certificate must not be blank");
+            throw new UserException("commonName of a certificate must not be blank");
         }
         organizations = List.copyOf(organizations);
         dnsNames = List.copyOf(dnsNames);

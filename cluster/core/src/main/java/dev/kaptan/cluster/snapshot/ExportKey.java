@@ -3,6 +3,7 @@ package dev.kaptan.cluster.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.encryption.StoredValueCipher;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Sha256;
 
 import java.security.GeneralSecurityException;
@@ -31,7 +32,7 @@ public record ExportKey(String salt, int iterations, String check) {
     /** Bounds the work that a hostile file can ask for. */
     public ExportKey {
         if (salt.isEmpty() || iterations < 1 || iterations > MAX_ITERATIONS) {
-            throw new IllegalArgumentException("the parameters of its passphrase are invalid");
+            throw new UserException("the parameters of its passphrase are invalid");
         }
     }
 
@@ -46,12 +47,12 @@ public record ExportKey(String salt, int iterations, String check) {
     /**
      * Returns the cipher of the Secrets.
      *
-     * @throws IllegalArgumentException if the passphrase is wrong
+     * @throws UserException if the passphrase is wrong
      */
     public StoredValueCipher unlock(String passphrase) {
         var key = derive(passphrase, salt, iterations);
         if (!Sha256.hex(key).equals(check)) {
-            throw new IllegalArgumentException("the passphrase is wrong");
+            throw new UserException("the passphrase is wrong");
         }
         return StoredValueCipher.ofKey("export", key);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.StoredValueCipher;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public record ExportedObjects(SnapshotManifest manifest, Map<String, byte[]> val
      * Reads an export.
      *
      * @param passphrase null for that in {@value ExportKey#VARIABLE}
-     * @throws IllegalArgumentException if the file is unusable, or the passphrase missing or wrong
+     * @throws UserException if the file is unusable, or the passphrase missing or wrong
      */
     public static ExportedObjects read(Path file, @Nullable String passphrase) {
         try {
@@ -46,7 +47,7 @@ public record ExportedObjects(SnapshotManifest manifest, Map<String, byte[]> val
                 throw archive.refusal(e);
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+            throw new UserException(e.getMessage(), e);
         }
     }
 
@@ -56,7 +57,7 @@ public record ExportedObjects(SnapshotManifest manifest, Map<String, byte[]> val
         }
         var passphrase = given == null ? System.getenv(ExportKey.VARIABLE) : given;
         if (passphrase == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "its Secrets are encrypted: set " + ExportKey.VARIABLE);
         }
         return key.unlock(passphrase);

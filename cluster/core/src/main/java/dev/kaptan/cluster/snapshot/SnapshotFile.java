@@ -2,6 +2,7 @@ package dev.kaptan.cluster.snapshot;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
@@ -142,7 +143,7 @@ public final class SnapshotFile {
             } else if (entry.type() != '0'
                     || entry.sparse()
                     || files.put(entry.name(), entry) != null) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "its " + entry.name() + " is not one regular file");
             } else if (entry.name().equals(SnapshotManifest.FILE)) {
                 // It is the first entry, so a newer format is reported before its unknown entries.
@@ -152,7 +153,7 @@ public final class SnapshotFile {
             }
         }
         if (!has(STATE)) {
-            throw new IllegalArgumentException("it contains no cluster");
+            throw new UserException("it contains no cluster");
         }
     }
 
@@ -171,7 +172,7 @@ public final class SnapshotFile {
                     default -> false;
                 };
         if (!allowed || !staysInside(name, symlinks)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "it has an entry that leaves its directory or belongs to no volume: " + name);
         }
         if (entry.type() == '2') {

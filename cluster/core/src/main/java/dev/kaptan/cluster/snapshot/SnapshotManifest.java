@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 
@@ -56,12 +57,12 @@ public record SnapshotManifest(
     public SnapshotManifest {
         if (!Stream.concat(Stream.ofNullable(nodeName), chosenNames(options).stream())
                 .allMatch(name -> name.matches("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?"))) {
-            throw new IllegalArgumentException("its node name is invalid");
+            throw new UserException("its node name is invalid");
         }
         int most =
                 "simulated".equals(options.get("engine")) ? SimulatedNodes.MAX_NODES : MAX_AGENTS;
         if (nodes < 1 || nodes > (nodeName == null ? most : 1)) {
-            throw new IllegalArgumentException("it cannot have " + nodes + " nodes");
+            throw new UserException("it cannot have " + nodes + " nodes");
         }
         options = Map.copyOf(options);
     }
@@ -102,20 +103,20 @@ public record SnapshotManifest(
     /**
      * Parses the output of {@link #toJson}.
      *
-     * @throws IllegalArgumentException if it is invalid or has a newer format
+     * @throws UserException if it is invalid or has a newer format
      */
     public static SnapshotManifest parse(byte[] json) {
         try {
             return of(Json.parseObject(json));
         } catch (MalformedBodyException | JacksonException e) {
-            throw new IllegalArgumentException("its " + FILE + " is malformed", e);
+            throw new UserException("its " + FILE + " is malformed", e);
         }
     }
 
     private static SnapshotManifest of(ObjectNode tree) {
         int format = tree.path("format").asInt(0);
         if (format != FORMAT) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "it has format %d, and this build supports format %d: use the Kaptan that wrote it"
                             .formatted(format, FORMAT));
         }

@@ -2,6 +2,8 @@ package dev.kaptan.cluster.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -41,7 +43,7 @@ final class TarHeaders {
     /**
      * Returns the next entry, or null at the end.
      *
-     * @throws IllegalArgumentException if the archive is malformed
+     * @throws UserException if the archive is malformed
      */
     @Nullable Header next() throws IOException {
         var block = read(BLOCK);
@@ -128,7 +130,7 @@ final class TarHeaders {
 
     private static void require(boolean wellFormed) {
         if (!wellFormed) {
-            throw new IllegalArgumentException("it is not a valid archive");
+            throw new UserException("it is not a valid archive");
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -17,14 +19,14 @@ public final class AdvertiseAddressChecker {
     /**
      * Returns the source address of the host's default route, without sending a packet.
      *
-     * @throws IllegalArgumentException if there is no such route
+     * @throws UserException if there is no such route
      */
     public static String ofDefaultRoute() {
         try (var socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress("203.0.113.1", 9)); // reserved by RFC 5737
             return socket.getLocalAddress().getHostAddress();
         } catch (IOException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this host has no default route: specify --apiserver-advertise-address", e);
         }
     }

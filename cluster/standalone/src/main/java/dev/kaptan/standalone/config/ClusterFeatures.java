@@ -3,6 +3,7 @@ package dev.kaptan.standalone.config;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.component.ComponentSelection;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -29,7 +30,7 @@ public record ClusterFeatures(
     /**
      * Reads the saved options, and loads the plugins.
      *
-     * @throws IllegalArgumentException if a name is unknown or a plugin cannot be loaded
+     * @throws UserException if a name is unknown or a plugin cannot be loaded
      */
     public static ClusterFeatures of(ClusterConfig config) {
         var plugins = config.path(ClusterSetting.PLUGINS);

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
@@ -31,7 +32,7 @@ public record ClusterNetworkSelector(
     /**
      * Returns the selector for this host's networks. Changes nothing.
      *
-     * @throws IllegalArgumentException if the cluster cannot have the requested IP families here
+     * @throws UserException if the cluster cannot have the requested IP families here
      */
     public static ClusterNetworkSelector onThisHost(Path dataDirectory, ClusterConfig config)
             throws IOException {
@@ -62,7 +63,7 @@ public record ClusterNetworkSelector(
     /**
      * Returns the cluster's IP families.
      *
-     * @throws IllegalArgumentException if an existing cluster has others, or the other options rule
+     * @throws UserException if an existing cluster has others, or the other options rule
      *     them out
      */
     ClusterIpFamily family() {
@@ -83,7 +84,7 @@ public record ClusterNetworkSelector(
                 };
         for (var setting : unsupported) {
             if (config.isSet(setting)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--ip-family %s does not support %s".formatted(family, setting.flag()));
             }
         }
@@ -93,7 +94,7 @@ public record ClusterNetworkSelector(
     /**
      * Selects the container engine, with the cluster's Pod CIDR.
      *
-     * @throws IllegalArgumentException if the cluster cannot have the requested range
+     * @throws UserException if the cluster cannot have the requested range
      */
     public NodeEngine engine() {
         var requested = config.cidr(ClusterSetting.POD_CIDR);
@@ -132,7 +133,7 @@ public record ClusterNetworkSelector(
             return new NodeEngine.Docker(docker.host(), range);
         }
         if (requested != null && engine instanceof NodeEngine.Simulated) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "simulated nodes have no network, so they do not support --pod-cidr");
         }
         requirePodRange(engine);
@@ -145,7 +146,7 @@ public record ClusterNetworkSelector(
         if (engine instanceof NodeEngine.Docker
                 && family != ClusterIpFamily.IPV4
                 && (multiHost || family == ClusterIpFamily.IPV6)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--ip-family %s%s does not work on Docker: use --engine embedded, as root"
                             .formatted(family, multiHost ? " with several hosts" : ""));
         }
@@ -154,7 +155,7 @@ public record ClusterNetworkSelector(
     private void requireRoomForNodes(IpPrefix pods) {
         int nodes = config.number(ClusterSetting.NODES);
         if (pods.size() / ADDRESSES_PER_NODE < nodes) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--pod-cidr %s is too small for --nodes %d: each node takes a /24"
                             .formatted(pods, nodes));
         }
@@ -194,7 +195,7 @@ public record ClusterNetworkSelector(
             return host.usable(HostNetworks.POD_CANDIDATES).stream()
                     .findFirst()
                     .orElseThrow(() ->
-                            new IllegalArgumentException(
+                            new UserException(
                                     "no range of addresses is free for Pods: choose one with kaptan"
                                             + " up --pod-cidr"));
         }
@@ -218,7 +219,7 @@ public record ClusterNetworkSelector(
                                         ClusterOptions.podCidrPool(
                                                 engine, config.number(ClusterSetting.NODES)))));
         if (chosen.family() != family && etcd != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the cluster in --etcd-servers has IPv6 Services, which kaptan up does not"
                             + " support there");
         }
@@ -229,14 +230,14 @@ public record ClusterNetworkSelector(
     static void requireFree(String option, IpPrefix range, HostNetworks host) {
         var conflict = host.conflict(range);
         if (conflict != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s overlaps %s, which this host or a cluster on it uses: choose another range"
                             .formatted(option, conflict));
         }
     }
 
-    static IllegalArgumentException cannotChange(ClusterSetting setting, Object current) {
-        return new IllegalArgumentException(
+    static UserException cannotChange(ClusterSetting setting, Object current) {
+        return new UserException(
                 "%1$s cannot be changed, and this cluster has %2$s: use %1$s none, or start over with kaptan reset"
                         .formatted(setting.flag(), current));
     }

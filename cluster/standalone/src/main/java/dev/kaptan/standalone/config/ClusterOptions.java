@@ -4,6 +4,7 @@ import static dev.kaptan.cluster.snapshot.SnapshotManifest.MAX_AGENTS;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
@@ -71,22 +72,22 @@ public record ClusterOptions(
         requirePort("--port", port);
         requirePort("--state-port", statePort);
         if (stateMembers != 1 && stateMembers != 3 && stateMembers != 5) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--state-members must be 1, 3 or 5, not " + stateMembers);
         }
         if (nodes < 1 || nodes > maxNodes(engine, advertiseAddress)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--nodes must be between 1 and %d, or %d with --engine simulated on a single host, not %d"
                             .formatted(MAX_AGENTS, SimulatedNodes.MAX_NODES, nodes));
         }
         if (advertiseAddress != null && !isReachable(advertiseAddress)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--apiserver-advertise-address must be the IPv4 address of this host on your"
                             + " network, such as 192.168.1.5, not "
                             + advertiseAddress);
         }
         if ((advertiseAddress != null || allowExternalTraffic) && Rootless.isEntered()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "other hosts cannot reach a cluster that runs without root and without Docker:"
                             + " omit --apiserver-advertise-address and --allow-external-traffic");
         }
@@ -94,12 +95,12 @@ public record ClusterOptions(
             requireOneMember(controlPlane, port, stateMembers, nodes);
         }
         if (nodes > 1 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a host of kaptan init runs exactly one node: omit --nodes");
         }
         if (features.config().isSet(ClusterSetting.NODE_NAMES)
                 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "kaptan init names its node with --node-name: omit --node-names");
         }
         // Another network's plugins would not run in a node's namespace, and joining hosts do not
@@ -108,7 +109,7 @@ public record ClusterOptions(
                 && (nodes > 1
                         || advertiseAddress != null
                         || !(engine instanceof NodeEngine.Embedded))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--disable cni and kube-proxy need --engine embedded, and one node on a single"
                             + " host");
         }
@@ -154,16 +155,16 @@ public record ClusterOptions(
     private static void requireOneMember(
             ControlPlaneConfig plane, int port, int stateMembers, int nodes) {
         if (port != plane.port()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the nodes of this control plane connect to each other on ports derived from --port %1$d: use --port %1$d"
                             .formatted(plane.port()));
         }
         if (stateMembers > 1) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "each control plane node runs exactly one store member: omit --state-members");
         }
         if (nodes > 1 && plane.node() != null) {
-            throw new IllegalArgumentException("a joined host runs exactly one node: omit --nodes");
+            throw new UserException("a joined host runs exactly one node: omit --nodes");
         }
     }
 
@@ -191,7 +192,7 @@ public record ClusterOptions(
 
     private static void requirePort(String option, int port) {
         if (port < 1 || port > 65535) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     option + " must be between 1 and 65535, not " + port);
         }
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -22,7 +23,7 @@ public final class EtcdOptions {
         var key = config.path(ClusterSetting.ETCD_KEYFILE);
         if (servers == null) {
             if (ca != null || certificate != null || key != null) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--etcd-cafile, --etcd-certfile and --etcd-keyfile require --etcd-servers");
             }
             return null;

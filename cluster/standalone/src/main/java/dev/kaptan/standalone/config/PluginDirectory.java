@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.FileErrors;
@@ -7,6 +8,7 @@ import dev.kaptan.service.NativeImage;
 import dev.kaptan.service.boot.PluginJars;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -23,11 +25,11 @@ final class PluginDirectory {
      * Creates the {@link Plugin} services of all jars in a directory. The jars share one class
      * loader, which lives as long as the process and sees Kaptan's own libraries first.
      *
-     * @throws IllegalArgumentException if there is no plugin, or one cannot be created
+     * @throws UserException if there is no plugin, or one cannot be created
      */
     static Plugins load(Path directory) {
         if (NativeImage.ACTIVE) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the native executable cannot load plugins: run this cluster with the Java"
                             + " archive, or use --plugins none");
         }
@@ -40,7 +42,7 @@ final class PluginDirectory {
                         Plugin.class.getClassLoader());
         var plugins = PluginJars.load(Plugin.class, loader);
         if (plugins.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "no jar in %s lists a plugin in META-INF/services/%s: add one, or use --plugins none"
                             .formatted(directory, Plugin.class.getName()));
         }
@@ -51,7 +53,7 @@ final class PluginDirectory {
         try (var files = Files.list(directory)) {
             return files.filter(each -> each.toString().endsWith(".jar")).sorted().toList();
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read --plugins: " + FileErrors.message(e));
+            throw new UserException("cannot read --plugins: " + FileErrors.message(e));
         }
     }
 
@@ -59,7 +61,7 @@ final class PluginDirectory {
         try {
             return jar.toUri().toURL();
         } catch (MalformedURLException e) {
-            throw new IllegalArgumentException(e);
+            throw new UncheckedIOException(e);
         }
     }
 }

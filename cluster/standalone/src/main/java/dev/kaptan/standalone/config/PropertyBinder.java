@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
@@ -72,7 +74,7 @@ final class PropertyBinder<R> {
         for (var name : decided) {
             if (given != null
                     && given.getConfigurationProperty(ConfigurationPropertyName.of(name)) != null) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--set cannot change %s, which follows from the cluster's other options and files"
                                 .formatted(name));
             }
@@ -107,7 +109,7 @@ final class PropertyBinder<R> {
             var accessor = ((SerializedLambda) describe.invoke(component)).getImplMethodName();
             return prefix + "." + DataObjectPropertyName.toDashedForm(accessor);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("not a method reference: " + component, e);
+            throw new UserException("not a method reference: " + component, e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.host.CidrClaims;
@@ -59,7 +60,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
      * Like {@link #choose(StoreEndpoints)}, on a host with the given networks.
      *
      * @param requested the value of {@code --service-cidr}
-     * @throws IllegalArgumentException if the cluster cannot have the requested range
+     * @throws UserException if the cluster cannot have the requested range
      */
     ServiceNetwork choose(
             @Nullable StoreEndpoints etcd, @Nullable IpPrefix requested, HostNetworks host) {

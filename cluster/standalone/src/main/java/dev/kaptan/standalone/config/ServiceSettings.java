@@ -17,6 +17,7 @@ import dev.kaptan.gateway.GatewayProperties.Audit;
 import dev.kaptan.gateway.GatewayProperties.AuditWebhook;
 import dev.kaptan.gateway.GatewayProperties.AuthenticationTokenWebhook;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.scheduler.boot.SchedulerProperties;
 import dev.kaptan.service.boot.KnownProperties;
@@ -72,7 +73,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
      * Reads {@code --set}, and then the system properties and environment variables of this
      * process.
      *
-     * @throws IllegalArgumentException if one of them names no property of its service
+     * @throws UserException if one of them names no property of its service
      */
     public static Environment processEnvironment(ClusterConfig config) {
         var environment = new StandardEnvironment();

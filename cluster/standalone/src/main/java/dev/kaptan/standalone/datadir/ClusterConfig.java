@@ -3,6 +3,7 @@ package dev.kaptan.standalone.datadir;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.NodeMount;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
      * Returns this configuration with the flags applied. Changing the etcd URLs also clears the
      * saved etcd TLS file paths.
      *
-     * @throws IllegalArgumentException if a value is malformed
+     * @throws UserException if a value is malformed
      */
     public ClusterConfig with(Map<ClusterSetting, String> flags) {
         return with(flags, Path.of(""));

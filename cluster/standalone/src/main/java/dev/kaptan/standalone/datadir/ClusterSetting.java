@@ -3,6 +3,7 @@ package dev.kaptan.standalone.datadir;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.NodeMount;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpPrefix;
 
 import org.jspecify.annotations.Nullable;
@@ -179,11 +180,11 @@ public enum ClusterSetting {
      * Validates a value and makes a relative path absolute.
      *
      * @param base the directory against which a relative path is resolved
-     * @throws IllegalArgumentException if the value is malformed
+     * @throws UserException if the value is malformed
      */
     public String normalize(String value, Path base) {
         if (separator() != null && value.isEmpty()) {
-            throw new IllegalArgumentException(flag() + " must have a value, or be none");
+            throw new UserException(flag() + " must have a value, or be none");
         }
         return join(
                 split(value).stream().map(item -> normalizeItem(item, base)).distinct().toList());
@@ -248,7 +249,7 @@ public enum ClusterSetting {
 
     private void require(String value, String pattern, String expected) {
         if (!value.matches(pattern)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s must be %s, not '%s'".formatted(flag(), expected, value));
         }
     }
@@ -263,13 +264,13 @@ public enum ClusterSetting {
         try {
             range = IpPrefix.parseSubnet(value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(flag() + ": " + e.getMessage(), e);
+            throw new UserException(flag() + ": " + e.getMessage(), e);
         }
         var used = new IpPrefix(range.first(), range.prefix() - widening).masked();
         if (PRIVATE_BLOCKS.stream()
                 .map(IpPrefix::parseIpv4)
                 .noneMatch(block -> block.contains(used))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s %s needs the addresses %s, which are not within one of %s"
                             .formatted(flag(), value, used, String.join(", ", PRIVATE_BLOCKS)));
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public record ConfigFile(Path dataDirectory) {
      * Returns the saved options, or the defaults if there is no file. Relative paths are resolved
      * against the data directory.
      *
-     * @throws IllegalArgumentException naming the file, if it is not a map of known options
+     * @throws UserException naming the file, if it is not a map of known options
      */
     public ClusterConfig read() throws IOException {
         if (!Files.exists(path())) {
@@ -42,7 +43,7 @@ public record ConfigFile(Path dataDirectory) {
                                     setting(key), Objects.toString(value, ClusterConfig.NONE)));
             return ClusterConfig.DEFAULTS.with(settings, dataDirectory);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(path() + " is invalid: " + e.getMessage(), e);
+            throw new UserException(path() + " is invalid: " + e.getMessage(), e);
         }
     }
 
@@ -61,7 +62,7 @@ public record ConfigFile(Path dataDirectory) {
         return Arrays.stream(ClusterSetting.values())
                 .filter(each -> each.key().equals(key))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unknown option '" + key + "'"));
+                .orElseThrow(() -> new UserException("unknown option '" + key + "'"));
     }
 
     /**

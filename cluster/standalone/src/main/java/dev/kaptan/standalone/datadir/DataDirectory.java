@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class DataDirectory implements AutoCloseable {
      * Opens and locks the directory.
      *
      * @throws StartupException if it is not writable or another process has locked it
-     * @throws IllegalArgumentException if it is not a Kaptan data directory, see {@link
+     * @throws UserException if it is not a Kaptan data directory, see {@link
      *     DataDirectoryMarker#claim}
      */
     public static DataDirectory open(Path path) {

@@ -4,6 +4,7 @@ import static dev.kaptan.cluster.snapshot.SnapshotManifest.MAX_AGENTS;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.File;
@@ -284,7 +285,7 @@ public record DataDirectoryLayout(Path directory) {
     /**
      * Returns the names of the nodes at a start: the wanted ones, and then those to be removed.
      *
-     * @throws IllegalArgumentException if that would rename a node or repeat a name
+     * @throws UserException if that would rename a node or repeat a name
      */
     public List<String> nodeNamesAtStart(List<String> wanted) {
         var names = new ArrayList<>(nodeNames(nodes()));
@@ -292,13 +293,13 @@ public record DataDirectoryLayout(Path directory) {
             if (i == names.size()) {
                 names.add(wanted.get(i));
             } else if (!names.get(i).equals(wanted.get(i))) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "the node %s cannot become %s: nodes are added and removed only at the end, and keep their names until a reset"
                                 .formatted(names.get(i), wanted.get(i)));
             }
         }
         if (Set.copyOf(names).size() < names.size()) {
-            throw new IllegalArgumentException("two nodes have the same name: " + names);
+            throw new UserException("two nodes have the same name: " + names);
         }
         return names;
     }

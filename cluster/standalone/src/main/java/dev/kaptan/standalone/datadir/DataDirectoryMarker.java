@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.FileErrors;
 
@@ -25,7 +26,7 @@ public final class DataDirectoryMarker {
      * Ensures that the directory is a Kaptan data directory and private to its owner. A missing or
      * empty directory is initialized.
      *
-     * @throws IllegalArgumentException if it contains unrelated files or has another format; it is
+     * @throws UserException if it contains unrelated files or has another format; it is
      *     then not modified
      * @throws IOException if it is not writable
      */
@@ -69,13 +70,13 @@ public final class DataDirectoryMarker {
     /**
      * Checks that this build supports the directory's format.
      *
-     * @throws IllegalArgumentException if it does not
+     * @throws UserException if it does not
      */
     public static void requireSupported(Path directory) throws IOException {
         var marker = directory.resolve(MARKER);
         var version = Files.exists(marker) ? Files.readString(marker).strip() : VERSION;
         if (!version.equals(VERSION)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     ("the data directory %s has format %s, and this build supports format %s: use"
                                     + " the Kaptan that wrote it, or choose another --data-dir")
                             .formatted(directory, version.lines().findFirst().orElse(""), VERSION));
@@ -99,7 +100,7 @@ public final class DataDirectoryMarker {
                         .filter(name -> !DurableFiles.isTemporary(name, MARKER))
                         .toList();
         if (!others.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     ("%s is not a Kaptan data directory and is not empty (it contains %s), so"
                          + " nothing in it was changed: choose a new or empty --data-dir")
                             .formatted(directory, others.getFirst()));

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -22,7 +24,7 @@ final class FlatYaml {
     /**
      * Parses a flat YAML map; a key without a value maps to null.
      *
-     * @throws IllegalArgumentException with a one-line message, if the text is not such a map
+     * @throws UserException with a one-line message, if the text is not such a map
      */
     static Map<String, @Nullable String> parse(String text) {
         return parse(text, (_, _) -> null);
@@ -44,12 +46,12 @@ final class FlatYaml {
                                         items.stream().map(String::valueOf).toList())
                                 : Objects.toString(value, null);
                 if (value instanceof Map || (value != null && single == null)) {
-                    throw new IllegalArgumentException(key + " must be a single value");
+                    throw new UserException(key + " must be a single value");
                 }
                 values.put(String.valueOf(key), single);
             });
         } else if (document != null) {
-            throw new IllegalArgumentException("expected lines such as 'key: value'");
+            throw new UserException("expected lines such as 'key: value'");
         }
         return values;
     }
@@ -58,7 +60,7 @@ final class FlatYaml {
         try {
             return new Load(LoadSettings.builder().build()).loadFromString(text);
         } catch (YamlEngineException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "), e);
         }
     }

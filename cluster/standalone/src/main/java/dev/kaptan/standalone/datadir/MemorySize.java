@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
+
 import java.util.regex.Pattern;
 
 /** The value of {@code --memory}, in JVM or Kubernetes notation. All units are binary. */
@@ -12,7 +14,7 @@ public record MemorySize(long bytes) {
      * Parses a size.
      *
      * @param text for example {@code 2g}, {@code 2Gi} or {@code 768m}
-     * @throws IllegalArgumentException if it is malformed, or too small to run a cluster
+     * @throws UserException if it is malformed, or too small to run a cluster
      */
     public static MemorySize parse(String text) {
         var size = FORM.matcher(text);
@@ -22,7 +24,7 @@ public record MemorySize(long bytes) {
                                 << (size.group(2).equalsIgnoreCase("g") ? 30 : 20)
                         : 0;
         if (bytes < MINIMUM) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--memory must be a size of at least 256Mi, such as 768Mi or 4Gi, not '%s'"
                             .formatted(text));
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public record PortMapping(
     /**
      * Parses {@code [ADDRESS:]HOST_PORT:NODE_PORT[/udp][@NODE]}.
      *
-     * @throws IllegalArgumentException if the text has another form
+     * @throws UserException if the text has another form
      */
     public static PortMapping parse(String text) {
         var scoped = NodeScoped.parse(text);
@@ -46,7 +47,7 @@ public record PortMapping(
                 return mapping;
             }
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "'%s' is not [IPV4_ADDRESS:]HOST_PORT:NODE_PORT[/udp][@NODE]".formatted(text));
     }
 

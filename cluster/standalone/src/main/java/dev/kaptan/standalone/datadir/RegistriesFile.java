@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.embedded.RegistrySettings;
 import dev.kaptan.runtime.embedded.RegistrySettings.ClientCertificate;
 import dev.kaptan.runtime.embedded.RegistrySettings.Host;
@@ -33,7 +34,7 @@ public record RegistriesFile(Path dataDirectory) {
     /**
      * Reads the file. Relative paths in it are resolved against the data directory.
      *
-     * @throws IllegalArgumentException naming the file, if it is invalid or has an unsupported key
+     * @throws UserException naming the file, if it is invalid or has an unsupported key
      */
     public RegistrySettings read() throws IOException {
         if (!Files.exists(path())) {
@@ -50,7 +51,7 @@ public record RegistriesFile(Path dataDirectory) {
                     .forEach((name, config) -> hosts.put(name, host(name, config)));
             return new RegistrySettings(mirrors, hosts);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(path() + " is invalid: " + e.getMessage(), e);
+            throw new UserException(path() + " is invalid: " + e.getMessage(), e);
         }
     }
 
@@ -74,13 +75,13 @@ public record RegistriesFile(Path dataDirectory) {
             var settings = LoadSettings.builder().build();
             return new Load(settings).loadFromString(text);
         } catch (MarkedYamlEngineException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "not YAML"
                             + e.getProblemMark()
                                     .map(at -> " in line " + (at.getLine() + 1))
                                     .orElse(""));
         } catch (YamlEngineException e) {
-            throw new IllegalArgumentException("not YAML");
+            throw new UserException("not YAML");
         }
     }
 
@@ -90,7 +91,7 @@ public record RegistriesFile(Path dataDirectory) {
             return List.of();
         }
         if (!(value instanceof List<?> endpoints)) {
-            throw new IllegalArgumentException("the endpoint of " + registry + " must be a list");
+            throw new UserException("the endpoint of " + registry + " must be a list");
         }
         return endpoints.stream()
                 .map(String::valueOf)
@@ -121,7 +122,7 @@ public record RegistriesFile(Path dataDirectory) {
     private Path file(Map<String, Object> fields, String key) {
         var file = dataDirectory.resolve(text(fields, key)).toAbsolutePath().normalize();
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(key + " " + file + " is not a file");
+            throw new UserException(key + " " + file + " is not a file");
         }
         return file;
     }
@@ -130,14 +131,14 @@ public record RegistriesFile(Path dataDirectory) {
         if (fields.get(key) instanceof Boolean flag) {
             return flag;
         }
-        throw new IllegalArgumentException(key + " must be true or false");
+        throw new UserException(key + " must be true or false");
     }
 
     private static String text(Map<String, Object> fields, String key) {
         if (fields.get(key) instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 key + " must be set to a string; put a number in quotes");
     }
 
@@ -146,7 +147,7 @@ public record RegistriesFile(Path dataDirectory) {
         var fields = map(value, where);
         for (var key : fields.keySet()) {
             if (!List.of(supported).contains(key)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "%s has the unsupported key '%s': use %s"
                                 .formatted(where, key, String.join(", ", supported)));
             }
@@ -159,7 +160,7 @@ public record RegistriesFile(Path dataDirectory) {
         if (value instanceof Map<?, ?> entries) {
             entries.forEach((key, each) -> map.put(String.valueOf(key), each));
         } else if (value != null) {
-            throw new IllegalArgumentException(where + " must be a map");
+            throw new UserException(where + " must be a map");
         }
         return map;
     }

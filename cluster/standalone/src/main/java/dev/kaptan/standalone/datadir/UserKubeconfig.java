@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ public record UserKubeconfig(Path file) {
      * Adds or replaces the cluster's entries and selects its context.
      *
      * @return the name of the context
-     * @throws IllegalArgumentException if the file is not a kubeconfig; it is left unchanged
+     * @throws UserException if the file is not a kubeconfig; it is left unchanged
      */
     public String merge(DataDirectoryLayout cluster) throws IOException {
         var own = read(cluster.kubeconfig());
@@ -202,7 +203,7 @@ public record UserKubeconfig(Path file) {
             SECTIONS.forEach(section -> entries(config, section).forEach(UserKubeconfig::name));
             return config;
         } catch (YAMLException | ClassCastException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     file + " is not a valid kubeconfig, so it was not changed", e);
         }
     }

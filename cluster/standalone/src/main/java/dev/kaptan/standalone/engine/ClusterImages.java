@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.engine;
 
 import dev.kaptan.agent.image.ImageOwnership;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.builtin.BuiltInImage;
@@ -85,7 +86,7 @@ public final class ClusterImages implements AutoCloseable {
      * Returns the image with this reference, or with an ID that starts with these 12 or more
      * digits.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws UserException if there is none
      */
     public Entry find(String reference) {
         var named = reference.matches("\\p{XDigit}{12,}") ? null : runtime.image(reference);
@@ -94,21 +95,21 @@ public final class ClusterImages implements AutoCloseable {
                 .filter(entry ->
                         id.length() >= "sha256:".length() + 12 && entry.image().id().startsWith(id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no image " + reference));
+                .orElseThrow(() -> new UserException("there is no image " + reference));
     }
 
     /**
      * Removes an image with all its tags.
      *
-     * @throws IllegalArgumentException if it is in use or built in
+     * @throws UserException if it is in use or built in
      */
     public void remove(Entry entry) {
         var name = entry.names().getFirst();
         switch (entry.state()) {
             case IN_USE ->
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "a container uses " + name + ": delete its Pod first");
-            case BUILT_IN -> throw new IllegalArgumentException(name + " is built in");
+            case BUILT_IN -> throw new UserException(name + " is built in");
             case UNUSED, KEPT -> runtime.removeImage(entry.image().id());
         }
     }

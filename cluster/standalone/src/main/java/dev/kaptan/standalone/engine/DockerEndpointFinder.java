@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.engine;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.Sha256;
@@ -36,7 +37,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
     /**
      * Returns the engine's address, or null for the default socket.
      *
-     * @throws IllegalArgumentException if the selected context is missing or malformed
+     * @throws UserException if the selected context is missing or malformed
      */
     public @Nullable String find() {
         if (!variable("DOCKER_HOST").isEmpty()) {
@@ -61,7 +62,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
                         .resolve("meta.json");
         var host = Files.exists(file) ? Json.text(read(file), "Endpoints", "docker", "Host") : "";
         if (host.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the Docker context '%s' does not exist: select another with docker context use"
                             .formatted(context));
         }
@@ -87,7 +88,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
         try {
             return Json.parse(Files.readAllBytes(file));
         } catch (IOException | RuntimeException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "cannot read Docker's settings in %s: %s"
                             .formatted(file, FileErrors.message(e)),
                     e);

@@ -4,6 +4,7 @@ import static dev.kaptan.standalone.datadir.ClusterMetadata.EMBEDDED;
 import static dev.kaptan.standalone.datadir.ClusterMetadata.SIMULATED;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -209,7 +210,7 @@ public record EngineSelector(
 
     private NodeEngine dockerAt(String address) {
         if (!address.contains("://")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--engine must be docker, embedded, container (only for kaptan up), simulated"
                             + " or an address such as unix:///var/run/docker.sock, not "
                             + address);

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
@@ -56,7 +57,7 @@ public final class BootstrapResourceCreator {
      *
      * @param server the API server URL for joining hosts
      * @param ca the CA certificate as PEM
-     * @throws IllegalArgumentException if nodes use another Pod CIDR
+     * @throws UserException if nodes use another Pod CIDR
      */
     public void enableJoin(String server, String ca, String podRange, String serviceRange) {
         requirePodRangeInUse(podRange);
@@ -85,7 +86,7 @@ public final class BootstrapResourceCreator {
         for (var node : client.nodes().list().getItems()) {
             for (var cidr : node.getSpec().getPodCIDRs()) {
                 if (contains(before, cidr) && !contains(podRange, cidr)) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "the cluster's Pod CIDR is %s, not %s: node %s uses %s"
                                     .formatted(
                                             before, podRange, node.getMetadata().getName(), cidr));

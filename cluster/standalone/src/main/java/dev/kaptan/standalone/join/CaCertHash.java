@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.helpers.UserException;
+
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -21,7 +23,7 @@ public record CaCertHash(String text) {
 
     public CaCertHash {
         if (!FORMAT.matcher(text).matches()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--discovery-token-ca-cert-hash must be sha256: followed by 64 hex digits, as"
                             + " printed by kaptan token create, not '"
                             + text
@@ -33,7 +35,7 @@ public record CaCertHash(String text) {
      * Computes the hash of a certificate.
      *
      * @param pem the certificate
-     * @throws IllegalArgumentException if it is not a certificate
+     * @throws UserException if it is not a certificate
      */
     public static CaCertHash of(String pem) {
         try {
@@ -43,7 +45,7 @@ public record CaCertHash(String text) {
                             .digest(certificate.getPublicKey().getEncoded());
             return new CaCertHash("sha256:" + HexFormat.of().formatHex(digest));
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("not a valid certificate", e);
+            throw new UserException("not a valid certificate", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ public record ControlPlaneConfig(
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read", e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s is corrupt (%s): leave with kaptan reset and join again"
                             .formatted(file, e.getMessage()),
                     e);
@@ -72,7 +73,7 @@ public record ControlPlaneConfig(
     private static String value(Properties values, String key) {
         var value = values.getProperty(key);
         if (value == null) {
-            throw new IllegalArgumentException("it has no entry for '" + key + "'");
+            throw new UserException("it has no entry for '" + key + "'");
         }
         return value;
     }
@@ -127,11 +128,11 @@ public record ControlPlaneConfig(
      * Rejects an operation if the control plane has several nodes.
      *
      * @param operation the start of the error message
-     * @throws IllegalArgumentException if the store has members on other nodes
+     * @throws UserException if the store has members on other nodes
      */
     public static void requireSingleNode(Path dataDirectory, String operation) {
         if (read(dataDirectory) != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     operation + ": this cluster's store has members on other nodes");
         }
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.join;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record JoinedNodeConfig(
     private static String value(Properties values, Path file, String key) {
         var value = values.getProperty(key);
         if (value == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     file + " has no entry for '" + key + "': join again after kaptan reset");
         }
         return value;

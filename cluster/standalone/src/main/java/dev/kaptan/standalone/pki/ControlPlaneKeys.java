@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
@@ -112,11 +113,11 @@ public record ControlPlaneKeys(Map<String, String> files) {
     /**
      * Decrypts the result of {@link #seal}.
      *
-     * @throws IllegalArgumentException if the key is wrong or a file is missing
+     * @throws UserException if the key is wrong or a file is missing
      */
     public static ControlPlaneKeys unseal(Map<String, String> sealed, String key) {
         if (!key.matches("[0-9a-f]{64}")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--certificate-key must be 64 hexadecimal digits, as printed by kaptan token"
                             + " create --control-plane");
         }
@@ -124,7 +125,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
         for (var name : NAMES) {
             var text = sealed.get(entry(name));
             if (text == null) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "the cluster did not provide its %s: run kaptan token create --control-plane for a new join command"
                                 .formatted(name));
             }
@@ -142,7 +143,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
                             .doFinal(whole, NONCE_BYTES, whole.length - NONCE_BYTES);
             return new String(clear, StandardCharsets.UTF_8);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the --certificate-key does not match this --token: copy both from the same"
                             + " output of kaptan token create --control-plane",
                     e);

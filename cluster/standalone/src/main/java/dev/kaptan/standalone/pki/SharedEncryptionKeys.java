@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
@@ -36,7 +37,7 @@ public record SharedEncryptionKeys(
     /**
      * Replaces the published configuration and returns its new revision.
      *
-     * @throws IllegalArgumentException if its revision is no longer {@code expected}
+     * @throws UserException if its revision is no longer {@code expected}
      */
     public long publish(String config, long expected) throws IOException {
         var sealed = ControlPlaneKeys.encrypt(config, wrappingKey(), new SecureRandom());
@@ -44,7 +45,7 @@ public record SharedEncryptionKeys(
                 instanceof WriteOutcome.Done(long revision)) {
             return revision;
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "another kaptan secrets command is changing the keys: wait for it and try again");
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.place;
 
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.KaptanVersion;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -61,7 +62,7 @@ public final class RestartPermit implements AutoCloseable {
      * Waits until this host may restart. A cluster on one host, or a host that is not running,
      * always may.
      *
-     * @throws IllegalArgumentException with the reason if it may not
+     * @throws UserException with the reason if it may not
      */
     public void acquire() throws IOException, InterruptedException {
         var worker = JoinedNodeConfig.read(cluster.directory());
@@ -185,8 +186,8 @@ public final class RestartPermit implements AutoCloseable {
         return null;
     }
 
-    private static IllegalArgumentException refusal(String problem) {
-        return new IllegalArgumentException(problem + "; --force restarts anyway");
+    private static UserException refusal(String problem) {
+        return new UserException(problem + "; --force restarts anyway");
     }
 
     /** Lets the next node restart. If this node did not come back, its Lease expires instead. */

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.ShellQuoting;
 
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ public interface BootService {
      * Installs and enables the service, without starting it.
      *
      * @return warnings for the user
-     * @throws IllegalArgumentException if the host has no supported service manager
+     * @throws UserException if the host has no supported service manager
      */
     List<String> install(Spec spec) throws IOException, InterruptedException;
 
@@ -83,8 +84,8 @@ public interface BootService {
     }
 
     /** Returns the error for a host without a supported service manager. */
-    static IllegalArgumentException unsupported(Spec spec) {
-        return new IllegalArgumentException(
+    static UserException unsupported(Spec spec) {
+        return new UserException(
                 "this host does not run systemd: configure its service manager to run: "
                         + spec.start().stream()
                                 .map(ShellQuoting::quote)

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.platform;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.Program;
 
@@ -58,7 +59,7 @@ record SystemdService(
     @Override
     public List<String> install(Spec spec) throws IOException, InterruptedException {
         if (!dataDirectory.toString().matches("[^\\p{Cntrl}\"\\\\]*")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "systemd cannot use this data directory: choose one without quotes and"
                             + " backslashes");
         }
@@ -69,7 +70,7 @@ record SystemdService(
             var other =
                     Files.readString(unit)
                             .replaceFirst("(?s).*?Description=[^/\n]*([^\n]*).*", "$1");
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s starts another cluster (%s): give one of the two a --name"
                             .formatted(unit.getFileName(), other));
         }

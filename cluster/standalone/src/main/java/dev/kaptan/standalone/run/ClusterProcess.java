@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.run;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.HeapShrinker;
@@ -345,7 +346,7 @@ public final class ClusterProcess {
             return null;
         }
         if (options.etcd() != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this cluster uses an external etcd: save it with etcdctl snapshot");
         }
         if (request.action().equals("load")) {

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.supervisor.ControlServer;
 import dev.kaptan.standalone.supervisor.ControlSocket;
@@ -84,7 +86,7 @@ final class ControlRequestQueue implements AutoCloseable {
             BlockingQueue<Request> queue, List<String> fields, Consumer<String> progress)
             throws IOException, InterruptedException {
         if (!Set.of("save", "save-objects", "load", "open", "sync").contains(fields.getFirst())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the cluster does not support the request " + fields.getFirst());
         }
         var request =
@@ -97,7 +99,7 @@ final class ControlRequestQueue implements AutoCloseable {
         try {
             return List.of(request.response().get());
         } catch (ExecutionException e) {
-            throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+            throw new IOException(CommandErrors.describe(Objects.requireNonNullElse(e.getCause(), e)), e);
         }
     }
 

@@ -21,6 +21,7 @@ import dev.kaptan.gateway.node.LocalEndpoints;
 import dev.kaptan.gateway.node.NodeStreamConnector;
 import dev.kaptan.gateway.node.ProxyRequestForwarder;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.http.SecondaryAddressListener;
@@ -88,12 +89,12 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
     /**
      * Starts the engine, and downloads its programs if necessary.
      *
-     * @throws IllegalArgumentException unless this process is root on Linux
+     * @throws UserException unless this process is root on Linux
      * @throws StartupException if the engine does not start, or another process has the directory
      */
     public EmbeddedNode(Path directory) throws IOException, InterruptedException {
         if (!(Platform.current().isContainerHost() && Platform.current().isRoot())) {
-            throw new IllegalArgumentException("--engine embedded needs Linux and root");
+            throw new UserException("--engine embedded needs Linux and root");
         }
         try {
             cleanups.own(DataDirectory.open(directory));

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -26,7 +27,7 @@ public record LocalStoreMemberRemover(Path dataDirectory, Duration timeout) {
     /**
      * Removes the member; does nothing in a single-node control plane.
      *
-     * @throws IllegalArgumentException if the store has no quorum
+     * @throws UserException if the store has no quorum
      */
     public void leave() throws IOException, InterruptedException {
         var plane = ControlPlaneConfig.read(dataDirectory);
@@ -46,7 +47,7 @@ public record LocalStoreMemberRemover(Path dataDirectory, Duration timeout) {
             }
             new StoreMemberRemover(store).remove(plane.address(), timeout);
         } catch (MembershipRequestException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the other members have no quorum to remove this one: start it with kaptan up and then reset it, or use kaptan reset --force if they are permanently gone (%s)"
                             .formatted(e.getMessage()),
                     e);

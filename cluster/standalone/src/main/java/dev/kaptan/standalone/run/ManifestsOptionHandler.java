@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.manifests.ManifestReconciler;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -32,11 +33,11 @@ public record ManifestsOptionHandler(Path dataDirectory) {
      * Validates the {@code --manifests} flag. A directory saved by an earlier start is not
      * validated and may be missing.
      *
-     * @throws IllegalArgumentException if the value is not a directory
+     * @throws UserException if the value is not a directory
      */
     public static void requireDirectory(@Nullable String flag) {
         if (flag != null && !flag.equals(ClusterConfig.NONE) && !Files.isDirectory(Path.of(flag))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--manifests must be a directory with YAML or JSON files, or none, not "
                             + flag);
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.run;
 
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -29,7 +30,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
     public static SurplusNodeRemover of(ClusterOptions options) {
         int existing = new DataDirectoryLayout(options.dataDirectory()).nodes();
         if (existing > options.maxNodes()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this cluster has %d simulated nodes: first lower them with kaptan up --engine simulated --nodes %d, on a single host"
                             .formatted(existing, options.nodes()));
         }

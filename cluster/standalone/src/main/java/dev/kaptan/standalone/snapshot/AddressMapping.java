@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.snapshot;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
 
@@ -56,6 +57,6 @@ final class AddressMapping implements UnaryOperator<String> {
                 return range.at(other).toString();
             }
         }
-        throw new IllegalArgumentException("the saved Services do not fit into " + range);
+        throw new UserException("the saved Services do not fit into " + range);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.snapshot;
 
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
@@ -68,7 +69,7 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
     /**
      * Returns the options of a saved cluster that apply on any host.
      *
-     * @throws IllegalArgumentException if one is malformed
+     * @throws UserException if one is malformed
      */
     public static Map<ClusterSetting, String> portableOptions(SnapshotManifest saved) {
         var options = select(saved, PORTABLE);

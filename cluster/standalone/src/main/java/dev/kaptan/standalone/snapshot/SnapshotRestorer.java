@@ -2,6 +2,7 @@ package dev.kaptan.standalone.snapshot;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.config.manifests.ManifestReconciler;
@@ -147,7 +148,7 @@ public record SnapshotRestorer(Path dataDirectory) {
     /**
      * Checks that a saved cluster's nodes can run in this existing one.
      *
-     * @throws IllegalArgumentException if they have other names, so that their volumes would be
+     * @throws UserException if they have other names, so that their volumes would be
      *     unreachable
      */
     public void requireSameNodes(SnapshotManifest saved) throws IOException {
@@ -157,7 +158,7 @@ public record SnapshotRestorer(Path dataDirectory) {
         var savedNames = saved.nodeNames().subList(0, common);
         int first = Arrays.mismatch(ownNames.toArray(), savedNames.toArray());
         if (ControlPlaneConfig.read(dataDirectory) == null && first >= 0) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the saved cluster has the node %s, and this one has %s: restore it into a new data directory"
                             .formatted(savedNames.get(first), ownNames.get(first)));
         }

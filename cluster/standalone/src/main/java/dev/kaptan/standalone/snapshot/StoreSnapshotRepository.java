@@ -2,6 +2,7 @@ package dev.kaptan.standalone.snapshot;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
@@ -54,7 +55,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
 
     private Path directory(String name) {
         if (!name.matches(NAME)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'%s' is not a valid snapshot name: use letters, digits, '-', '_' and '.'"
                             .formatted(name));
         }
@@ -127,7 +128,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         var missing = BackupEncryptionKeys.of(new BackupFile(state).read().view());
         missing.removeAll(EncryptionConfigEditor.keyNamesIn(text));
         if (!missing.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s lacks the key %s, which stored objects use: restore its newest copy, or delete them if their key is lost"
                             .formatted(keys().path(), String.join(", ", missing)));
         }
@@ -142,13 +143,13 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     /**
      * Returns the backup file of a snapshot.
      *
-     * @throws IllegalArgumentException if there is no snapshot of that name
+     * @throws UserException if there is no snapshot of that name
      */
     private Path state(String name) throws IOException {
         var state = directory(name).resolve(STATE);
         if (!Files.exists(state)) {
             var names = names();
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is no snapshot %s; there %s"
                             .formatted(
                                     name,
@@ -163,7 +164,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      * Checks that a snapshot can be loaded, so that the cluster is not stopped needlessly.
      *
      * @throws IOException if the snapshot is corrupt
-     * @throws IllegalArgumentException if it does not exist, or the process has too little memory
+     * @throws UserException if it does not exist, or the process has too little memory
      *     for it
      */
     public void verify(String name) throws IOException {
@@ -171,7 +172,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         long size = Files.size(state);
         if (size > ALWAYS_FITS_BYTES
                 && HeapLimitCalculator.neededFor(size) > Runtime.getRuntime().maxMemory()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     ("%s is too large for this cluster's memory: run kaptan down, load it, and"
                                     + " run kaptan up, which allocates more")
                             .formatted(name));
@@ -179,7 +180,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         new BackupFile(state).verify();
         var saved = SavedCluster.readManifest(state.resolveSibling(SnapshotManifest.FILE));
         if (saved != null && saved.nodes() > new SnapshotWriter(dataDirectory).describe().nodes()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s has %d nodes, more than are running: run kaptan down, load it, and run kaptan up"
                             .formatted(name, saved.nodes()));
         }
@@ -194,7 +195,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                 && network != null
                 && now != null
                 && !network.clusterIpRanges().equals(now.clusterIpRanges())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s was saved with a different Service CIDR: run kaptan restore %s --force"
                             .formatted(name, state));
         }
@@ -323,7 +324,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
 
     public String delete(String name) throws IOException {
         if (!Files.exists(directory(name))) {
-            throw new IllegalArgumentException("there is no snapshot " + name);
+            throw new UserException("there is no snapshot " + name);
         }
         // Rename it first, so that a crash cannot leave a snapshot with a part of its volumes.
         remove(unfinished(name));

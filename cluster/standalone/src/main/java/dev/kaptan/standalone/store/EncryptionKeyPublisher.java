@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.pki.SharedEncryptionKeys;
@@ -40,13 +41,13 @@ public final class EncryptionKeyPublisher {
      * Applies a change to this node's configuration on all nodes. New keys are first added for
      * reading, so no node writes with a key that another node lacks.
      *
-     * @throws IllegalArgumentException if this node has an older copy, or a node does not save the
+     * @throws UserException if this node has an older copy, or a node does not save the
      *     change in time
      */
     public void change(UnaryOperator<String> change) throws IOException, InterruptedException {
         var before = new EncryptionKeyFile(keys.layout().encryptionConfig()).text();
         if (keys.isOutdated(before)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     keys.layout().encryptionConfig()
                             + " lacks the key that the other control plane nodes use: run this"
                             + " command on one of them");
@@ -68,7 +69,7 @@ public final class EncryptionKeyPublisher {
     /**
      * Waits until every node has saved the published configuration.
      *
-     * @throws IllegalArgumentException if one does not in time
+     * @throws UserException if one does not in time
      */
     public void awaitAllNodes() throws InterruptedException {
         var deadline = Deadline.in(timeout);
@@ -83,7 +84,7 @@ public final class EncryptionKeyPublisher {
                 return;
             }
             if (!deadline.pause(POLL_INTERVAL)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "the keys have not reached %s: start or remove that control plane node, then try again"
                                 .formatted(String.join(" and ", behind)));
             }

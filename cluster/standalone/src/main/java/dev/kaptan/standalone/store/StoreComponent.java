@@ -302,13 +302,12 @@ public final class StoreComponent implements Component {
                 throw e;
             }
             // Without a cause, because only the root cause's message is shown.
-            throw new IllegalStateException(
-                    e.getMessage()
+            throw new StartupException(e.getMessage()
                             + (options.controlPlane() == null
                                     ? "; run kaptan restore FILE --force or kaptan snapshot load"
                                             + " NAME"
                                     : "; if the other control plane nodes are healthy, run"
-                                            + " kaptan reset and join them again"));
+                                            + " kaptan reset and join them again"), null);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.store;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -49,11 +50,11 @@ public record StoreEndpointsFile(Path dataDirectory) {
     /**
      * Reads the recorded endpoints.
      *
-     * @throws IllegalArgumentException if no cluster has run in this data directory
+     * @throws UserException if no cluster has run in this data directory
      */
     public StoreEndpoints read() throws IOException {
         if (!Files.exists(path())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is no cluster in " + dataDirectory + ": run kaptan up to create one");
         }
         var values =

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -65,7 +66,7 @@ public record ClusterHandle(Installation installation, Path directory) {
      */
     public void requireNotJoined(String reason) {
         if (isJoinedNode()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this host is a node of another cluster, which " + reason);
         }
     }
@@ -133,16 +134,16 @@ public record ClusterHandle(Installation installation, Path directory) {
     /**
      * Checks that a file of the cluster exists, and returns it.
      *
-     * @throws IllegalArgumentException if there is no cluster, or it belongs to another user
+     * @throws UserException if there is no cluster, or it belongs to another user
      */
     public Path require(Path file) throws IOException {
         if (Files.isDirectory(directory) && !Files.isExecutable(directory)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the cluster in %s belongs to %s: run this as that user"
                             .formatted(directory, Files.getOwner(directory).getName()));
         }
         if (!Files.exists(file)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is no cluster in %s: %s creates one"
                             .formatted(directory, command("up")));
         }
@@ -152,12 +153,12 @@ public record ClusterHandle(Installation installation, Path directory) {
     /**
      * Checks that the cluster is not paused, because a request to it would hang.
      *
-     * @throws IllegalArgumentException if it is
+     * @throws UserException if it is
      */
     public void requireNotPaused() {
         // Check the pause marker file first: it is much cheaper than querying the state.
         if (new PauseMarker(layout()).exists() && state().phase() == ClusterState.Phase.PAUSED) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "Kaptan is paused: " + command("resume") + " resumes it");
         }
     }
@@ -165,7 +166,7 @@ public record ClusterHandle(Installation installation, Path directory) {
     /**
      * Returns the state of a cluster that can respond to requests.
      *
-     * @throws IllegalArgumentException if the cluster is stopped, starting or paused
+     * @throws UserException if the cluster is stopped, starting or paused
      */
     public ClusterState requireRunning() {
         requireNotPaused();
@@ -174,7 +175,7 @@ public record ClusterHandle(Installation installation, Path directory) {
             throw notRunning();
         }
         if (state.phase() != ClusterState.Phase.RUNNING) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "Kaptan is still starting: " + command("up") + " waits for it");
         }
         return state;
@@ -183,24 +184,24 @@ public record ClusterHandle(Installation installation, Path directory) {
     /**
      * Checks that no process of the cluster runs.
      *
-     * @throws IllegalArgumentException if one does
+     * @throws UserException if one does
      */
     public void requireStopped() {
         if (!state().isStopped()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "Kaptan is running on %s: %s stops it".formatted(directory, command("down")));
         }
     }
 
-    IllegalArgumentException notRunning() {
-        return new IllegalArgumentException(
+    UserException notRunning() {
+        return new UserException(
                 "Kaptan is not running: " + command("up") + " starts it");
     }
 
     /**
      * Sends a request to the running cluster and returns its message for the user.
      *
-     * @throws IllegalArgumentException if the cluster rejects the request
+     * @throws UserException if the cluster rejects the request
      */
     public String request(String... request) throws IOException {
         try {

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -66,7 +67,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     /**
      * Starts the cluster in the background, printing its progress and its ready message.
      *
-     * @throws IllegalArgumentException if it does not start, or cannot apply all of its options
+     * @throws UserException if it does not start, or cannot apply all of its options
      * @throws StartupException if it runs with them, but a node of this host is not ready
      */
     public SupervisorClient.Ready start(ClusterProcessRole role, List<String> flags)
@@ -152,7 +153,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
         if (error.isPresent()) {
             throw error.get().startsWith(ClusterReadiness.NOT_READY)
                     ? new StartupException(error.get(), null)
-                    : new IllegalArgumentException(error.get());
+                    : new UserException(error.get());
         }
         return ready;
     }
@@ -176,8 +177,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
                 .findFirst();
     }
 
-    private static IllegalArgumentException failure(String output, String hint) {
-        return new IllegalArgumentException(
+    private static UserException failure(String output, String hint) {
+        return new UserException(
                 firstError(output).orElse("the cluster did not start: " + hint));
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.platform.Platform;
 
 import java.io.IOException;
@@ -20,7 +21,7 @@ public record ClusterPauser(ClusterHandle cluster) {
      * Pauses the cluster, or completes an interrupted pause.
      *
      * @return false if it was paused already
-     * @throws IllegalArgumentException if it is stopped or still starting
+     * @throws UserException if it is stopped or still starting
      * @throws IOException if containers keep running
      */
     public boolean pause() throws IOException, InterruptedException {
@@ -45,7 +46,7 @@ public record ClusterPauser(ClusterHandle cluster) {
      * Resumes the cluster.
      *
      * @return false if it was not paused
-     * @throws IllegalArgumentException if it is stopped
+     * @throws UserException if it is stopped
      */
     public boolean resume() throws IOException, InterruptedException {
         if (cluster.state().isStopped()) {

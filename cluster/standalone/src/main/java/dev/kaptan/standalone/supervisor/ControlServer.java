@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.CommandErrors;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +87,7 @@ public final class ControlServer implements AutoCloseable {
             response.addAll(handler.handle(request, line -> sendProgress(connection, line)));
             return response;
         } catch (IOException | RuntimeException e) {
-            return List.of(ControlSocket.ERROR, FileErrors.message(e));
+            return List.of(ControlSocket.ERROR, CommandErrors.describe(e));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
+
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -38,7 +40,7 @@ public record ControlSocket(Path path) {
      * @param progress receives each progress message
      * @throws SocketException if no process listens on the socket, as after a crash
      * @throws EOFException if the server exits before it responds
-     * @throws IllegalArgumentException with the server's message, if it rejects the request
+     * @throws UserException with the server's message, if it rejects the request
      */
     public List<String> call(Consumer<String> progress, String... request) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -51,7 +53,7 @@ public record ControlSocket(Path path) {
                     case RESULT -> {
                         return message.subList(1, message.size());
                     }
-                    default -> throw new IllegalArgumentException(message.get(1));
+                    default -> throw new UserException(message.get(1));
                 }
             }
         }

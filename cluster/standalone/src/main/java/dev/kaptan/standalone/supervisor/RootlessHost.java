@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -44,12 +45,12 @@ public record RootlessHost(DataDirectoryLayout layout) {
     /**
      * Checks that the files of Pods still have their owners. Call it in the namespaces.
      *
-     * @throws IllegalArgumentException if the user has lost subordinate IDs, or they have moved
+     * @throws UserException if the user has lost subordinate IDs, or they have moved
      */
     public void requireSameIds() throws IOException {
         var recorded = isUsed() ? Files.readString(ids()) : "";
         if (!recorded.isEmpty() && !UserNamespace.keepsIds(recorded, UserNamespace.describeIds())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the files of this cluster belong to the %s, but you now have the %s: restore /etc/subuid, /etc/subgid and the package uidmap. To get more IDs, lengthen the last range or add one after it"
                             .formatted(recorded, UserNamespace.describeIds()));
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public record SupervisorClient(DataDirectoryLayout layout) {
      * Publishes a port of a cluster without root on the host's loopback. Idempotent.
      *
      * @param key identifies the forward
-     * @throws IllegalArgumentException with the reason, if the host's port cannot be opened
+     * @throws UserException with the reason, if the host's port cannot be opened
      */
     public void publish(
             String key, String protocol, String hostAddress, int hostPort, String address, int port)

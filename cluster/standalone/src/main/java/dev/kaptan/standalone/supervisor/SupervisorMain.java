@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.FileErrors;
@@ -72,7 +73,7 @@ public record SupervisorMain(
     /**
      * Runs the cluster until it stops, and returns its exit code.
      *
-     * @throws IllegalArgumentException if an option is invalid or the data directory is in use
+     * @throws UserException if an option is invalid or the data directory is in use
      * @throws IOException if the data directory is not writable
      */
     public int run() throws IOException, InterruptedException {
@@ -87,7 +88,7 @@ public record SupervisorMain(
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE)) {
                 if (lock.tryLock() == null) {
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "another kaptan process is using %s: stop it first, or choose another --data-dir"
                                     .formatted(dataDirectory));
                 }

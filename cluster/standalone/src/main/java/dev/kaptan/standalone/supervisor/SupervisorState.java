@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
@@ -42,7 +44,7 @@ final class SupervisorState implements ControlServer.Handler {
             case "ready" -> setReady(request.subList(1, request.size()));
             case "heartbeat" -> countHeartbeat();
             default ->
-                    throw new IllegalArgumentException(
+                    throw new UserException(
                             "the supervisor does not support the request " + request.getFirst());
         }
         return List.of();

@@ -3,6 +3,8 @@ package dev.kaptan.standalone.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.UserException;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +28,7 @@ class ControlSocketTest {
 
     private static List<String> echo(List<String> request, Consumer<String> progress) {
         if (request.getFirst().equals("fail")) {
-            throw new IllegalStateException("rejected");
+            throw new UserException("rejected");
         }
         request.forEach(progress);
         return request.reversed();

@@ -1,5 +1,7 @@
 package dev.kaptan.client.connect;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
@@ -38,7 +40,7 @@ public sealed interface Credentials {
         public Explicit {
             Objects.requireNonNull(master, "master");
             if ((certificate == null) != (key == null)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "a client certificate and its key must be set together: set both or"
                                 + " neither");
             }

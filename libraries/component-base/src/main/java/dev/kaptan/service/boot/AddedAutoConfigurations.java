@@ -1,5 +1,7 @@
 package dev.kaptan.service.boot;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringApplication;
@@ -75,7 +77,7 @@ public final class AddedAutoConfigurations {
     }
 
     /** A plugin JAR is unusable. */
-    static final class PluginLoadException extends IllegalArgumentException {
+    static final class PluginLoadException extends UserException {
 
         private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,7 @@
 package dev.kaptan.service.boot;
 
+import dev.kaptan.helpers.UserException;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +29,7 @@ public final class PluginJars {
     /**
      * Creates the services of a type that the class loader finds.
      *
-     * @throws IllegalArgumentException with one line, if one cannot be created
+     * @throws UserException with one line, if one cannot be created
      */
     public static <T> List<T> load(Class<T> type, ClassLoader loader) {
         var plugins = new ArrayList<T>();
@@ -35,7 +37,7 @@ public final class PluginJars {
             ServiceLoader.load(type, loader).forEach(plugins::add);
         } catch (ServiceConfigurationError | LinkageError e) {
             var cause = e.getCause() == null ? "" : ": " + e.getCause();
-            throw new IllegalArgumentException("cannot load a plugin: " + e.getMessage() + cause);
+            throw new UserException("cannot load a plugin: " + e.getMessage() + cause);
         }
         return plugins;
     }
@@ -47,7 +49,7 @@ public final class PluginJars {
      *
      * @param beans whether auto-configurations apply
      * @param listedElsewhere whether the user has named further configuration classes
-     * @throws IllegalArgumentException with one line that names the JAR
+     * @throws UserException with one line that names the JAR
      */
     public static void requireUsable(
             List<Path> jars, Class<?> type, boolean beans, boolean listedElsewhere) {
@@ -63,16 +65,16 @@ public final class PluginJars {
                     unlisted.add(file);
                 }
             } catch (ZipException e) {
-                throw new IllegalArgumentException(file + " is not a jar: " + e.getMessage());
+                throw new UserException(file + " is not a jar: " + e.getMessage());
             } catch (IOException e) {
-                throw new IllegalArgumentException("cannot read " + e.getMessage());
+                throw new UserException("cannot read " + e.getMessage());
             }
         }
         for (var file : unlisted) {
             var problem =
                     "%s uses the plugin API, but lists no plugin in %s".formatted(file, listing);
             if (!anyListed) {
-                throw new IllegalArgumentException(problem);
+                throw new UserException(problem);
             }
             LOG.warn(problem);
         }

@@ -1,10 +1,12 @@
 package dev.kaptan.service.boot;
 
+import dev.kaptan.helpers.UserException;
+
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** Thrown for a property or an environment variable that names no setting. */
-final class UnknownPropertyException extends IllegalArgumentException {
+final class UnknownPropertyException extends UserException {
 
     private static final long serialVersionUID = 1L;
 

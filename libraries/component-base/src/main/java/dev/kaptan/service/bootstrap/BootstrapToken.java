@@ -1,5 +1,7 @@
 package dev.kaptan.service.bootstrap;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -39,13 +41,13 @@ public record BootstrapToken(String id, String secret) {
 
     public BootstrapToken {
         if (!ID.matcher(id).matches()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a bootstrap token ID must be six characters of a-z and 0-9, but was '"
                             + id
                             + "'");
         }
         if (secret.isEmpty()) {
-            throw new IllegalArgumentException("the secret of bootstrap token " + id + " is empty");
+            throw new UserException("the secret of bootstrap token " + id + " is empty");
         }
     }
 

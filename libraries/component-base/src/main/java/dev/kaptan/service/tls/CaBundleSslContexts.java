@@ -1,5 +1,7 @@
 package dev.kaptan.service.tls;
 
+import dev.kaptan.helpers.UserException;
+
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -19,7 +21,7 @@ public final class CaBundleSslContexts {
      * the connection's address.
      *
      * @param authorities PEM CA certificates; empty for the system's CAs
-     * @throws IllegalArgumentException if the certificates cannot be parsed
+     * @throws UserException if the certificates cannot be parsed
      */
     public static SSLContext forServer(String name, String authorities) {
         var trust = TlsContexts.trustManager(authorities.isBlank() ? null : parse(authorities));
@@ -31,11 +33,11 @@ public final class CaBundleSslContexts {
             var text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
             var found = CertificateFactory.getInstance("X.509").generateCertificates(text);
             if (found.isEmpty()) {
-                throw new IllegalArgumentException("the text has no certificate");
+                throw new UserException("the text has no certificate");
             }
             return found;
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the certificates cannot be read: " + e.getMessage(), e);
         }
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.service.tls;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -92,7 +94,7 @@ public final class TlsContexts {
             factory.init(store);
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException("cannot trust the given authorities", e);
+            throw new UserException("cannot trust the given authorities", e);
         }
     }
 

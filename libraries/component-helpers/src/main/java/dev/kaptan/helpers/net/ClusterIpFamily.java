@@ -1,5 +1,7 @@
 package dev.kaptan.helpers.net;
 
+import dev.kaptan.helpers.UserException;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -17,14 +19,14 @@ public enum ClusterIpFamily {
     /**
      * Parses {@code ipv4}, {@code ipv6} or {@code dual}.
      *
-     * @throws IllegalArgumentException if the text is anything else
+     * @throws UserException if the text is anything else
      */
     public static ClusterIpFamily parse(String text) {
         return Stream.of(values())
                 .filter(each -> each.toString().equals(text))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException(
+                        new UserException(
                                 "the IP family must be ipv4, ipv6 or dual, not '" + text + "'"));
     }
 

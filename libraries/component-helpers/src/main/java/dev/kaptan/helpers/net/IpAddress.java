@@ -1,6 +1,7 @@
 package dev.kaptan.helpers.net;
 
 import dev.kaptan.helpers.GoStrings;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public final class IpAddress {
     /**
      * Parses an address without a zone.
      *
-     * @throws IllegalArgumentException with Go's message if the text is invalid
+     * @throws UserException with Go's message if the text is invalid
      */
     public static IpAddress parse(String text) {
         if (text.contains(":")) {
@@ -51,7 +52,7 @@ public final class IpAddress {
     /**
      * Parses an IPv4 address. Like the API server in older fields, it ignores leading zeros.
      *
-     * @throws IllegalArgumentException with Go's message if the text is anything else
+     * @throws UserException with Go's message if the text is anything else
      */
     public static IpAddress parseIpv4(String text) {
         return new IpAddress(parseIpv4(text.replaceAll("(^|\\.)0+(?=[0-9])", "$1"), text));
@@ -170,8 +171,8 @@ public final class IpAddress {
         return Arrays.copyOf(bytes, length);
     }
 
-    private static IllegalArgumentException parseError(String text, String detail) {
-        return new IllegalArgumentException("ParseAddr(" + GoStrings.quote(text) + "): " + detail);
+    private static UserException parseError(String text, String detail) {
+        return new UserException("ParseAddr(" + GoStrings.quote(text) + "): " + detail);
     }
 
     public IpFamily family() {

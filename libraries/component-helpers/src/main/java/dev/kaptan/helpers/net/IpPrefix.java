@@ -1,6 +1,7 @@
 package dev.kaptan.helpers.net;
 
 import dev.kaptan.helpers.GoStrings;
+import dev.kaptan.helpers.UserException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ public record IpPrefix(IpAddress address, int prefix) {
     /**
      * Parses CIDR notation.
      *
-     * @throws IllegalArgumentException with Go's message if the text is invalid
+     * @throws UserException with Go's message if the text is invalid
      */
     public static IpPrefix parse(String text) {
         int slash = text.lastIndexOf('/');
@@ -61,7 +62,7 @@ public record IpPrefix(IpAddress address, int prefix) {
      * Parses the ranges of a cluster as upstream's flags give them, and clears their host bits.
      *
      * @param text one CIDR, or one of each family with a comma between them
-     * @throws IllegalArgumentException if the text is anything else
+     * @throws UserException if the text is anything else
      */
     public static List<IpPrefix> parseOnePerFamily(String text) {
         var ranges = new ArrayList<IpPrefix>();
@@ -70,7 +71,7 @@ public record IpPrefix(IpAddress address, int prefix) {
             if (range == null
                     || range.address.isIpv4Mapped()
                     || ranges.stream().anyMatch(other -> other.family() == range.family())) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "'%s' is not a CIDR such as 10.244.0.0/16, or one of each IP family"
                                 .formatted(text));
             }
@@ -82,7 +83,7 @@ public record IpPrefix(IpAddress address, int prefix) {
     /**
      * Parses {@code a.b.c.d/n} like {@link #parseLenient}, and clears the host bits.
      *
-     * @throws IllegalArgumentException if the text is anything else
+     * @throws UserException if the text is anything else
      */
     public static IpPrefix parseIpv4(String text) {
         return requireIpv4(text).masked();
@@ -91,7 +92,7 @@ public record IpPrefix(IpAddress address, int prefix) {
     /**
      * Parses an IPv4 CIDR and validates it like {@link #bridgeSubnet}.
      *
-     * @throws IllegalArgumentException if the text is malformed or not a valid bridge subnet
+     * @throws UserException if the text is malformed or not a valid bridge subnet
      */
     public static IpPrefix parseSubnet(String text) {
         var range = requireIpv4(text);
@@ -101,7 +102,7 @@ public record IpPrefix(IpAddress address, int prefix) {
     private static IpPrefix requireIpv4(String text) {
         var range = parseLenient(text);
         if (range == null || range.family() != IpFamily.IPV4) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'" + text + "' is not a valid IPv4 CIDR such as 10.244.0.0/16");
         }
         return range;
@@ -110,21 +111,21 @@ public record IpPrefix(IpAddress address, int prefix) {
     /**
      * Creates an IPv4 range that is valid as the subnet of a network bridge.
      *
-     * @throws IllegalArgumentException if the prefix length is not 8 to 30, or host bits are set
+     * @throws UserException if the prefix length is not 8 to 30, or host bits are set
      */
     public static IpPrefix bridgeSubnet(IpAddress first, int prefix) {
         if (prefix < 8 || prefix > 30) {
-            throw new IllegalArgumentException("prefix must be 8 to 30, is " + prefix);
+            throw new UserException("prefix must be 8 to 30, is " + prefix);
         }
         if (!first.masked(prefix).equals(first)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "%s/%d must not have host bits set".formatted(first, prefix));
         }
         return new IpPrefix(first, prefix);
     }
 
-    private static IllegalArgumentException parseError(String text, String detail) {
-        return new IllegalArgumentException(
+    private static UserException parseError(String text, String detail) {
+        return new UserException(
                 "netip.ParsePrefix(" + GoStrings.quote(text) + "): " + detail);
     }
 

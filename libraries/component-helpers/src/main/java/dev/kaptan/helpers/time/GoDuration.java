@@ -1,6 +1,7 @@
 package dev.kaptan.helpers.time;
 
 import dev.kaptan.helpers.GoStrings;
+import dev.kaptan.helpers.UserException;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -35,7 +36,7 @@ public final class GoDuration {
     /**
      * Parses a duration.
      *
-     * @throws IllegalArgumentException with Go's message if the text is invalid or out of range
+     * @throws UserException with Go's message if the text is invalid or out of range
      */
     public static Duration parse(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
@@ -67,11 +68,11 @@ public final class GoDuration {
     /**
      * Parses a duration that must not be negative, such as a timeout.
      *
-     * @throws IllegalArgumentException if the text is invalid, out of range or negative
+     * @throws UserException if the text is invalid, out of range or negative
      */
     public static Duration parseNonNegative(String text) {
         if (text.startsWith("-")) {
-            throw new IllegalArgumentException("negative duration " + GoStrings.quote(text));
+            throw new UserException("negative duration " + GoStrings.quote(text));
         }
         return parse(text);
     }
@@ -93,7 +94,7 @@ public final class GoDuration {
         if (nanos != null) {
             return nanos;
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 unit.isEmpty()
                         ? "time: missing unit in duration " + GoStrings.quote(text)
                         : "time: unknown unit "
@@ -102,7 +103,7 @@ public final class GoDuration {
                                 + GoStrings.quote(text));
     }
 
-    private static IllegalArgumentException invalid(String text) {
-        return new IllegalArgumentException("time: invalid duration " + GoStrings.quote(text));
+    private static UserException invalid(String text) {
+        return new UserException("time: invalid duration " + GoStrings.quote(text));
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.config;
 
 import dev.kaptan.agent.container.SysctlAllowlist;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.docker.DockerSettings;
 
@@ -168,7 +169,7 @@ public record AgentProperties(
 
     private static void require(String property, boolean met, String what) {
         if (!met) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "set kaptan.agent.%s to %s".formatted(property, what));
         }
     }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.server;
 
 import dev.kaptan.agent.config.AgentProperties;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
@@ -34,7 +35,7 @@ public final class KubeletPort {
         try {
             return InetAddress.getByName(properties.listenHost());
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "set kaptan.agent.listen to a host:port of this host, '%s' is unknown"
                             .formatted(properties.listenHost()),
                     e);
@@ -78,7 +79,7 @@ public final class KubeletPort {
                             Objects.requireNonNull(key, "no private key")),
                     PemContent.load(files.clientCa()).getCertificates());
         } catch (IOException | RuntimeException e) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "cannot read the PEM files of kaptan.agent.tls: " + e.getMessage(), e);
         }
     }

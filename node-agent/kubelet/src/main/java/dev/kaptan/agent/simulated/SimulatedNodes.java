@@ -7,6 +7,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.net.Ipv6Ranges;
@@ -79,7 +80,7 @@ public final class SimulatedNodes implements AutoCloseable {
      * Creates the nodes without any request. The caller starts the informers.
      *
      * @param labels labels of every Node, in addition to the well-known ones
-     * @throws IllegalArgumentException if there are more than 5,000 names
+     * @throws UserException if there are more than 5,000 names
      */
     public SimulatedNodes(
             List<String> names,
@@ -88,7 +89,7 @@ public final class SimulatedNodes implements AutoCloseable {
             SharedInformers informers,
             SimulationContext context) {
         if (names.size() > MAX_NODES) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "at most %d nodes can be simulated, not %d".formatted(MAX_NODES, names.size()));
         }
         this.informers = informers;
@@ -325,7 +326,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /**
      * Disconnects a node, so that it neither reports status nor terminates Pods.
      *
-     * @throws IllegalArgumentException if there is no such node
+     * @throws UserException if there is no such node
      */
     public void lose(String name) {
         node(name).lose();
@@ -334,7 +335,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /**
      * Reconnects a lost node, which then syncs its Pods.
      *
-     * @throws IllegalArgumentException if there is no such node
+     * @throws UserException if there is no such node
      */
     public void recover(String name) {
         node(name).recover();
@@ -343,7 +344,7 @@ public final class SimulatedNodes implements AutoCloseable {
     private SimulatedNode node(String name) {
         var node = nodes.get(name);
         if (node == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "there is no node '" + name + "'; the nodes are " + nodes.keySet());
         }
         return node;

@@ -2,6 +2,8 @@ package dev.kaptan.network.route;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.helpers.UserException;
+
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -31,14 +33,14 @@ public enum PodNetworkMode {
     /**
      * Parses {@code auto}, {@code routes} or {@code vxlan}.
      *
-     * @throws IllegalArgumentException for any other value
+     * @throws UserException for any other value
      */
     public static PodNetworkMode parse(String word) {
         return Arrays.stream(values())
                 .filter(mode -> mode.value().equals(word))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException(
+                        new UserException(
                                 "the Pod network must be one of %s, not %s"
                                         .formatted(validValues(), word)));
     }

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.docker;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.docker.network.NetworkSettings;
@@ -33,20 +34,20 @@ public record DockerSettings(
 
     public DockerSettings {
         if (node.isBlank()) {
-            throw new IllegalArgumentException("node must not be blank");
+            throw new UserException("node must not be blank");
         }
         requireNonNull(engine, "engine");
         requireNonNull(network, "network");
         requireNonNull(logs, "logs");
         if (callTimeout.isNegative() || callTimeout.isZero()) {
-            throw new IllegalArgumentException("callTimeout must be positive, is " + callTimeout);
+            throw new UserException("callTimeout must be positive, is " + callTimeout);
         }
         if (concurrentCalls < 1) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "concurrentCalls must be positive, is " + concurrentCalls);
         }
         if (concurrentStarts < 1) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "concurrentStarts must be positive, is " + concurrentStarts);
         }
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.UserException;
+
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +22,7 @@ public record EngineSettings(
         programs = programs.toAbsolutePath().normalize();
         nodes = List.copyOf(nodes);
         if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("nodes must name at least one node");
+            throw new UserException("nodes must name at least one node");
         }
     }
 

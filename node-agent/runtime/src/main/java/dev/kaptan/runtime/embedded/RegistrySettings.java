@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
@@ -60,7 +62,7 @@ public record RegistrySettings(Map<String, List<URI>> mirrors, Map<String, Host>
 
     private static void requireHost(String host) {
         if (!HOST.matcher(host).matches()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "'%s' must be a host with an optional port, such as registry.example:5000"
                             .formatted(host));
         }
@@ -68,10 +70,10 @@ public record RegistrySettings(Map<String, List<URI>> mirrors, Map<String, Host>
 
     private static void requireEndpoint(URI endpoint) {
         if (!"http".equals(endpoint.getScheme()) && !"https".equals(endpoint.getScheme())) {
-            throw new IllegalArgumentException("an endpoint must start with http:// or https://");
+            throw new UserException("an endpoint must start with http:// or https://");
         }
         if (endpoint.getAuthority() == null || endpoint.getAuthority().contains("@")) {
-            throw new IllegalArgumentException("an endpoint must have a host and no credentials");
+            throw new UserException("an endpoint must have a host and no credentials");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.http;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.service.http.KeepAliveProbes;
 
@@ -18,7 +19,7 @@ public record EngineAddress(String uri) {
     public EngineAddress {
         boolean unix = uri.startsWith(UNIX + "/");
         if (!unix && !uri.matches("tcp://[^/:]+:\\d{1,5}/?")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "engine address must be unix:///path or tcp://host:port, is " + uri);
         }
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.github.dockerjava.transport.DockerHttpClient;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.service.ProcessResult;
 import dev.kaptan.service.Program;
@@ -42,6 +43,7 @@ final class UnprivilegedClient {
                 List.of(
                         UnprivilegedClient.class,
                         EngineHttpClient.class,
+UserException.class,
                         DockerHttpClient.class,
                         JsonMapper.class,
                         JsonFactory.class,

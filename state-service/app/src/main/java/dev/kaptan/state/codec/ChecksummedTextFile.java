@@ -1,5 +1,7 @@
 package dev.kaptan.state.codec;
 
+import dev.kaptan.helpers.UserException;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +43,7 @@ public final class ChecksummedTextFile {
     /** Writes the file atomically and syncs it to disk. */
     public static void write(Path file, String text) throws IOException {
         if (text.isBlank() || text.contains("\n")) {
-            throw new IllegalArgumentException("not one line: '" + text + "'");
+            throw new UserException("not one line: '" + text + "'");
         }
         var unfinished = file.resolveSibling(file.getFileName() + ".tmp");
         Files.writeString(unfinished, text + "\n" + checksumLine(text) + "\n");

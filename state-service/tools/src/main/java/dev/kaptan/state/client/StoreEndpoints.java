@@ -1,5 +1,7 @@
 package dev.kaptan.state.client;
 
+import dev.kaptan.helpers.UserException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
@@ -28,7 +30,7 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
     public StoreEndpoints {
         uris = List.copyOf(uris);
         if (uris.isEmpty()) {
-            throw new IllegalArgumentException("no store endpoint was specified");
+            throw new UserException("no store endpoint was specified");
         }
         for (var uri : uris) {
             check(uri, tls != null);
@@ -46,7 +48,7 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
             return new StoreEndpoints(uris, new Tls(ca.toAbsolutePath(), identity));
         }
         if (identity != null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a client certificate requires TLS, which also needs the CA of the servers:"
                             + " specify it too, or no files for plain HTTP");
         }
@@ -64,7 +66,7 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
             return null;
         }
         if (certificate == null || key == null) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the client's "
                             + (key == null ? "certificate has no key" : "key has no certificate")
                             + ": specify both, or neither if the store requires no certificate");
@@ -74,11 +76,11 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
 
     private static void check(URI uri, boolean secure) {
         if (uri.getHost() == null || uri.getPort() < 0) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the endpoint '" + uri + "' is not of the form https://host:port");
         }
         if (secure != "https".equals(uri.getScheme())) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the endpoint '"
                             + uri
                             + "' does not match the TLS settings: https needs the CA of the"

@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.admission.AdmissionPlugin;
 
 import java.util.Set;
@@ -29,7 +30,7 @@ public record AdmissionConfig(
 
         for (String name : enabled) {
             if (disabled.contains(name)) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "the admission plugin " + name + " cannot be both enabled and disabled");
             }
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.place.container;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.OuterEngine;
@@ -180,7 +181,7 @@ public final class ContainerCluster implements AutoCloseable {
     private void startContainer(NodeContainerSpec spec) throws IOException, InterruptedException {
         var host = engine.host();
         if (host.rootless() && host.cgroupV1()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "a rootless engine needs cgroup v2 to run a cluster: boot with"
                             + " systemd.unified_cgroup_hierarchy=1, or use an engine that runs as"
                             + " root");
@@ -269,11 +270,11 @@ public final class ContainerCluster implements AutoCloseable {
     /**
      * Makes sure that commands can run.
      *
-     * @throws IllegalArgumentException if the container was stopped or removed
+     * @throws UserException if the container was stopped or removed
      */
     public void requireContainer() {
         if (!container.isRunning()) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "Kaptan is not running, because its container %s %s: %s starts it"
                             .formatted(
                                     container.name(),

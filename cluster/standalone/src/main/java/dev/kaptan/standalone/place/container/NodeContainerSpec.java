@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.place.container;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
@@ -33,17 +34,17 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
             "KAPTAN_(HEAP|TIERED|LOGGING_FORMAT|PUBLISH_PORTS|(AGENT|CLIENT|CONTROLLER|GATEWAY|SCHEDULER|STATE)_.*)";
 
     /**
-     * @throws IllegalArgumentException if an option does not work in a container
+     * @throws UserException if an option does not work in a container
      */
     static NodeContainerSpec of(ClusterConfig config, Map<String, String> environment) {
         for (var setting : UNSUPPORTED) {
             if (config.isSet(setting) && !"false".equals(config.get(setting))) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         setting.flag() + " is not supported for a cluster in a container");
             }
         }
         if ("ipv6".equals(config.get(ClusterSetting.IP_FAMILY))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "--ip-family ipv6 is not supported for a cluster in a container, which"
                             + " publishes its ports over IPv4: use dual");
         }
@@ -66,13 +67,13 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
 
     private static Path requireShareable(Path directory) {
         if (NodeContainerEnvironment.hidesSystemFiles(directory)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     directory
                             + " cannot be shared, because the container needs its own: choose"
                             + " another directory");
         }
         if (!Files.exists(directory)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     directory + " is not a directory: create it, or change --mount or --manifests");
         }
         return directory;

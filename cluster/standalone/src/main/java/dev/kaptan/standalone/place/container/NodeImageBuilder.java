@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.place.container;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.runtime.docker.OuterEngine;
@@ -52,7 +53,7 @@ public record NodeImageBuilder(
     /**
      * Returns the ID of the image for a new container, building or pulling it if necessary.
      *
-     * @throws IllegalArgumentException if the image is for another architecture
+     * @throws UserException if the image is for another architecture
      */
     String provide() throws IOException {
         var name = System.getenv().getOrDefault(OVERRIDE, "");
@@ -66,7 +67,7 @@ public record NodeImageBuilder(
         var image = Objects.requireNonNull(engine.image(name));
         var architecture = engine.host().architecture();
         if (!image.architecture().equals(architecture)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the image %s is for %s, and the Docker engine runs on %s: remove it, or set %s to another"
                             .formatted(name, image.architecture(), architecture, OVERRIDE));
         }
@@ -159,7 +160,7 @@ public record NodeImageBuilder(
         if (!Files.exists(forLinux)
                 || !architecture.equals(
                         GoArchitectures.architecture(System.getProperty("os.arch")))) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the node image needs %s for Linux on %s: use the Java archive, or set %s to an image"
                             .formatted(forLinux, architecture, OVERRIDE));
         }

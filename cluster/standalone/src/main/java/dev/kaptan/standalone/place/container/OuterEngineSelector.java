@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.place.container;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
@@ -21,7 +22,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
      * Returns the engine's address, or null if the cluster runs on this host.
      *
      * @param requested the value of {@code --engine}, or null
-     * @throws IllegalArgumentException if an existing cluster runs elsewhere than requested
+     * @throws UserException if an existing cluster runs elsewhere than requested
      */
     public @Nullable String select(@Nullable String requested) {
         if (NodeContainerEnvironment.isPresent()) {
@@ -47,7 +48,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
         var address = Objects.requireNonNullElse(selected, DockerSettings.DEFAULT_HOST);
         if (!address.matches("unix://.*|tcp://(localhost|127\\.0\\.0\\.1):.*")) {
             if (forced) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "--engine container publishes ports on the engine's machine, so it needs a"
                                 + " Unix socket or a local port, not "
                                 + address);
@@ -63,7 +64,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
 
     private void require(boolean condition, String state) {
         if (!condition) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "this cluster %s: omit --engine, or start over with %s"
                             .formatted(state, cluster.command("reset")));
         }

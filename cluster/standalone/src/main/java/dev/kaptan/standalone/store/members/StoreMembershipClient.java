@@ -4,6 +4,7 @@ import dev.kaptan.etcd.api.ClusterGrpc;
 import dev.kaptan.etcd.api.MemberAddRequest;
 import dev.kaptan.etcd.api.MemberListRequest;
 import dev.kaptan.etcd.api.MemberRemoveRequest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -57,7 +58,7 @@ public final class StoreMembershipClient implements AutoCloseable {
     public StoreMembershipClient(StoreEndpoints endpoints) throws IOException {
         var tls = endpoints.tls();
         if (tls == null || tls.identity() == null) {
-            throw new IllegalArgumentException("store membership can only be changed over TLS");
+            throw new UserException("store membership can only be changed over TLS");
         }
         store = StoreClient.of(endpoints);
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor.install;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.UserDirectories;
 
@@ -85,11 +86,11 @@ public record Installation(Path home, @Nullable Path checkout, @Nullable Path ex
     /**
      * Returns the data directory of a named cluster.
      *
-     * @throws IllegalArgumentException if the name is invalid
+     * @throws UserException if the name is invalid
      */
     public Path dataDirectory(String name) {
         if (!isValidName(name)) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "invalid cluster name '"
                             + name
                             + "': use up to 32 lowercase letters, digits and '-'");

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.release;
 
 import dev.kaptan.helpers.KaptanVersion;
+import dev.kaptan.helpers.UserException;
 
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
     /**
      * Parses a version such as {@code 1.34}. A leading {@code v} and a patch number are ignored.
      *
-     * @throws IllegalArgumentException if the release is not supported
+     * @throws UserException if the release is not supported
      */
     public static KubernetesRelease parse(String version) {
         String name = version.replaceFirst("^v?(\\d+\\.\\d+)(\\.\\d+)?$", "$1");
@@ -40,7 +41,7 @@ public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
                 return release;
             }
         }
-        throw new IllegalArgumentException(
+        throw new UserException(
                 "the Kubernetes version must be one of %s, not '%s'"
                         .formatted(String.join(", ", versions()), version));
     }
@@ -63,7 +64,7 @@ public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
     /**
      * Returns this release with a feature gate on or off.
      *
-     * @throws IllegalArgumentException to enable a gate that no supported release enables, because
+     * @throws UserException to enable a gate that no supported release enables, because
      *     such a feature is not implemented
      */
     public KubernetesRelease with(FeatureGate gate, boolean enabled) {
@@ -71,7 +72,7 @@ public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
             return this;
         }
         if (gate.enabledSince == null) {
-            throw new IllegalArgumentException("Kaptan does not implement this alpha feature");
+            throw new UserException("Kaptan does not implement this alpha feature");
         }
         var switched = new HashSet<>(switchedGates);
         if (!switched.remove(gate)) {

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.address.PodCidrs;
 
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public sealed interface CniSettings {
             requireNonNull(addressDirectory, "addressDirectory");
             requireNonNull(clusterCidr, "clusterCidr");
             if (!bridge.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,14}")) {
-                throw new IllegalArgumentException(
+                throw new UserException(
                         "bridge must be the name of an interface, is " + bridge);
             }
         }

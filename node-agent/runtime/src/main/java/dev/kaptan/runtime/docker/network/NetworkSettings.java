@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.address.PodCidrs;
 
 /** Selects the Docker network that Pods use. */
@@ -16,7 +17,7 @@ public sealed interface NetworkSettings {
 
         public SharedNetwork {
             if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]*")) {
-                throw new IllegalArgumentException("network name must be a plain word, is " + name);
+                throw new UserException("network name must be a plain word, is " + name);
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.storage.encryption;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.helpers.UserException;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,7 +34,7 @@ final class EncryptionConfigParser {
     /**
      * Parses a configuration file.
      *
-     * @throws IllegalArgumentException if it is invalid; the message names the field
+     * @throws UserException if it is invalid; the message names the field
      */
     static EncryptionRules parse(byte[] yaml, KmsKeyFactory plugins) {
         return read(Yaml.parseObject(yaml), plugins);
@@ -100,7 +101,7 @@ final class EncryptionConfigParser {
 
     static void require(boolean condition, String message) {
         if (!condition) {
-            throw new IllegalArgumentException(message);
+            throw new UserException(message);
         }
     }
 }

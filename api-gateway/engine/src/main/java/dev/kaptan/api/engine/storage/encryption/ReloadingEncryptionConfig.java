@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.storage.encryption;
 
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     /**
      * Reads a configuration file without connecting to its KMS plugins.
      *
-     * @throws IllegalArgumentException if the file is unreadable or invalid
+     * @throws UserException if the file is unreadable or invalid
      */
     public static ReloadingEncryptionConfig read(Path file) {
         return read(file, KmsKeyFactory.UNREACHABLE, usable -> {});
@@ -83,7 +84,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     /**
      * Reads a configuration file.
      *
-     * @throws IllegalArgumentException if it is unreadable or invalid; the message names the file
+     * @throws UserException if it is unreadable or invalid; the message names the file
      *     and the field
      */
     public static ReloadingEncryptionConfig read(
@@ -96,9 +97,9 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
                     plugins,
                     reloadListener);
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+            throw new UserException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException | MalformedBodyException e) {
-            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+            throw new UserException(file + ": " + e.getMessage(), e);
         }
     }
 
