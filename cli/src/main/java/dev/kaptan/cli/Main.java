@@ -21,7 +21,7 @@ public final class Main {
         }
         JvmDnsCacheSettings.shortenTtl();
         CarrierStarvationGuard.start();
-        System.exit(KaptanCommand.run(KaptanCommand.withoutAlias(arguments)));
+        System.exit(KaptanCommand.run(arguments));
     }
 
     /**

@@ -23,10 +23,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The root command. It lists the subcommands and configures their argument parsing and error
@@ -111,14 +109,6 @@ public final class KaptanCommand implements Runnable {
                     ServiceAddressCommand.class,
                     PkiCommand.class);
 
-    /** The earlier names of commands, which the help does not list. */
-    private static final Map<String, List<String>> ALIASES =
-            Map.of(
-                    "load",
-                    List.of("image", "load"),
-                    "build-image",
-                    List.of("image", ImageCommand.BUILD));
-
     private static final Set<String> NEED_ALL_COMMANDS = Set.of("help", "completion");
     private static final int HELP_WIDTH = 100;
 
@@ -142,14 +132,6 @@ public final class KaptanCommand implements Runnable {
                             CreateCacheCommand.class));
         }
         return commands;
-    }
-
-    /** Replaces an earlier name of a command with the current one. */
-    public static List<String> withoutAlias(List<String> arguments) {
-        var current = arguments.isEmpty() ? null : ALIASES.get(arguments.getFirst());
-        return current == null
-                ? arguments
-                : Stream.concat(current.stream(), arguments.stream().skip(1)).toList();
     }
 
     /** Returns a parser with only the invoked command, which starts faster. */

@@ -170,21 +170,6 @@ class KaptanCommandTest {
                                 .toList());
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "load app.tar --name a, kaptan image load",
-        "build-image --port 1, kaptan image build",
-        "snapshot load a, kaptan snapshot"
-    })
-    void anEarlierNameStillWorks(String line, String command) {
-        var words = KaptanCommand.withoutAlias(List.of(line.split(" ")));
-
-        var parsed = KaptanCommand.parserFor(words).parseArgs(words.toArray(String[]::new));
-
-        assertThat(parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName())
-                .isEqualTo(command);
-    }
-
     private static String section(CommandSpec command) {
         var usage = command.usageMessage();
         var rows = arguments(command).map(KaptanCommandTest::row).collect(Collectors.joining());

@@ -156,7 +156,7 @@ class ChainedCniIT {
     }
 
     private void startInstaller(SimulatedHost host) throws IOException {
-        host.kaptan("load", SimulatedHost.saveBusybox(scratch));
+        host.kaptan("image", "load", SimulatedHost.saveBusybox(scratch));
         host.apply(INSTALLER);
         host.kubectl("wait", "--for=condition=Ready", "pod/installer", "--timeout=3m");
     }

@@ -237,7 +237,7 @@ class DockerDesktopIT {
 
         assertThat(succeed("kaptan kubectl get configmap kept -o name")).contains("kept");
         assertThat(succeed("kaptan list")).contains("running", ":" + apiPort);
-        assertThat(fail("kaptan load missing.tar")).contains("missing.tar: no such file");
+        assertThat(fail("kaptan image load missing.tar")).contains("missing.tar: no such file");
         assertThat(fail("kaptan token create"))
                 .contains("does not apply to a cluster in a container");
     }

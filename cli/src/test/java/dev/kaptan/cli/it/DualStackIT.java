@@ -91,7 +91,7 @@ class DualStackIT {
             host.kaptan("up", "--engine=embedded", "--nodes=2", "--ip-family=" + option);
             assertThat(host.shell("ip address")).contains("fd00:10:243:c9::1/64");
             host.shell("ip route delete " + ROUTE_TO_DEFAULT_NODE_RANGE);
-            host.kaptan("load", SimulatedHost.saveBusybox(scratch));
+            host.kaptan("image", "load", SimulatedHost.saveBusybox(scratch));
             carriesTraffic(host, "node-2", families);
             assertThat(host.shell("sysctl -n net.ipv6.conf.lan.accept_ra")).startsWith("2");
             resetLeavesNothing(host);
@@ -139,8 +139,8 @@ class DualStackIT {
 
             second.shell("ip address add 2001:db8::2/64 dev lan nodad");
             second.tryJoin(command, "--token", "--engine=embedded").orThrow();
-            first.kaptan("load", SimulatedHost.saveBusybox(scratch));
-            second.kaptan("load", SimulatedHost.saveBusybox(scratch));
+            first.kaptan("image", "load", SimulatedHost.saveBusybox(scratch));
+            second.kaptan("image", "load", SimulatedHost.saveBusybox(scratch));
             carriesTraffic(first, "second", IpFamily.values());
             resetLeavesNothing(second);
         }

@@ -109,7 +109,7 @@ class NodeLifecycleIT {
                 """
                         .formatted(tag));
         host.run(List.of("tar", "-C", build.toString(), "-cf", build + ".tar", ".")).orThrow();
-        host.kaptan("load", build + ".tar");
+        host.kaptan("image", "load", build + ".tar");
     }
 
     private void assertNothingRuns(SimulatedHost host) {

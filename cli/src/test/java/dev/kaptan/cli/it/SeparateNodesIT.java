@@ -230,7 +230,7 @@ class SeparateNodesIT {
         // The two nodes fill the Pod CIDR.
         assertThat(host.kaptan("up", "--engine=embedded", "--nodes=2", "--pod-cidr=10.244.0.0/23"))
                 .contains("2 of 2 nodes ready");
-        host.kaptan("load", SimulatedHost.saveBusybox(scratch));
+        host.kaptan("image", "load", SimulatedHost.saveBusybox(scratch));
         host.apply(pods(1) + pods(2) + SERVICES);
         host.plainKubectl("wait", "--for=condition=Ready", "pod", "--all", "--timeout=3m")
                 .orThrow();
