@@ -46,14 +46,14 @@
       <!-- What NodeImageBuilder finds next to the jars in other installations. -->
       <resource>
         <directory>../..</directory>
-        <targetPath>dev/kaptan/standalone/place/container</targetPath>
+        <targetPath>dev/kaptan/standalone/admin/container</targetPath>
         <includes>
           <include>Dockerfile</include>
         </includes>
       </resource>
       <resource>
         <directory>../src/main/dist</directory>
-        <targetPath>dev/kaptan/standalone/place/container</targetPath>
+        <targetPath>dev/kaptan/standalone/admin/container</targetPath>
         <includes>
           <include>image/node-entrypoint</include>
           <include>image/forwarder-entrypoint</include>

@@ -4,12 +4,12 @@ import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.NativeImage;
+import dev.kaptan.standalone.config.manifests.ManifestsOptionHandler;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.platform.BootService;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.run.ManifestsOptionHandler;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;

@@ -11,6 +11,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.run.status.OutputFormat;
 import dev.kaptan.standalone.store.EtcdStoreFactory;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 

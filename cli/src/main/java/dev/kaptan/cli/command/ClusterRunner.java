@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.manifests.ManifestReconciler;
+import dev.kaptan.standalone.config.manifests.ManifestsOptionHandler;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -11,13 +11,14 @@ import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.ports.PortPublisher;
 import dev.kaptan.standalone.run.ClusterProcess;
-import dev.kaptan.standalone.run.ClusterReadiness;
 import dev.kaptan.standalone.run.LocalRegistry;
-import dev.kaptan.standalone.run.ManifestsOptionHandler;
 import dev.kaptan.standalone.run.NodeMetadataApplier;
 import dev.kaptan.standalone.run.PodNetworkModePublisher;
 import dev.kaptan.standalone.run.SurplusNodeRemover;
 import dev.kaptan.standalone.run.UiLoginLinkFactory;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
+import dev.kaptan.standalone.run.status.StatusQuery;
+import dev.kaptan.standalone.run.status.StatusReport;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.install.Installation;

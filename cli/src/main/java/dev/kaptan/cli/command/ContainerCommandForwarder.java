@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.engine.ImageLoader;
-import dev.kaptan.standalone.place.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 
 import picocli.CommandLine.Model.ArgSpec;

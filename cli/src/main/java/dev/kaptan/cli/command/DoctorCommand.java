@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.doctor.DoctorChecks;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.admin.DoctorChecks;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.EtcdOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;

@@ -7,12 +7,12 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.CommandErrors;
+import dev.kaptan.standalone.admin.container.NodeImageBuilder;
 import dev.kaptan.standalone.engine.ClusterImages;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.place.container.NodeImageBuilder;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.Installation;
 

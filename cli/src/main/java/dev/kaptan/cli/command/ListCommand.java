@@ -2,7 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.standalone.place.container.ContainerCluster;
+import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 import dev.kaptan.standalone.supervisor.install.Installation;

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.cli.status.ClusterDump;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.run.status.ClusterDump;
 
 import org.apache.commons.io.input.ReversedLinesFileReader;
 import org.apache.commons.io.input.Tailer;

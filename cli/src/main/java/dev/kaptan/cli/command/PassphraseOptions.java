@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cluster.snapshot.ExportKey;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.standalone.place.container.ContainerCluster;
+import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import org.jspecify.annotations.Nullable;

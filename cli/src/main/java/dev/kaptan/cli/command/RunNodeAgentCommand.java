@@ -22,9 +22,9 @@ import dev.kaptan.standalone.pki.NodeCredentials.CertificateUsage;
 import dev.kaptan.standalone.platform.StopSignal;
 import dev.kaptan.standalone.platform.relay.ApiServerRelay;
 import dev.kaptan.standalone.run.ApiServerDiscovery;
-import dev.kaptan.standalone.run.ClusterReadiness;
 import dev.kaptan.standalone.run.ContainerEngineStarter;
 import dev.kaptan.standalone.run.component.JoinedNodeAgent;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.SupervisorHeartbeatSender;
 

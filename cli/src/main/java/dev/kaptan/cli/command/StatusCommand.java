@@ -1,7 +1,9 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
+import dev.kaptan.standalone.run.status.MemberTable;
+import dev.kaptan.standalone.run.status.OutputFormat;
+import dev.kaptan.standalone.run.status.StatusQuery;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 import dev.kaptan.standalone.supervisor.ClusterState;

@@ -1,21 +1,22 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.doctor.DoctorChecks;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.RootCause;
+import dev.kaptan.standalone.admin.DoctorChecks;
+import dev.kaptan.standalone.admin.Requirement;
+import dev.kaptan.standalone.admin.container.ContainerCluster;
+import dev.kaptan.standalone.admin.container.OuterEngineSelector;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.place.container.ContainerCluster;
-import dev.kaptan.standalone.place.container.OuterEngineSelector;
 import dev.kaptan.standalone.platform.StopSignal;
-import dev.kaptan.standalone.run.ClusterReadiness;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.ClusterLauncher;
 import dev.kaptan.standalone.supervisor.ClusterProcessRole;

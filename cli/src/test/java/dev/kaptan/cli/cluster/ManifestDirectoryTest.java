@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.standalone.config.manifests.ManifestReconciler;
-import dev.kaptan.standalone.run.ManifestsOptionHandler;
+import dev.kaptan.standalone.config.manifests.ManifestsOptionHandler;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

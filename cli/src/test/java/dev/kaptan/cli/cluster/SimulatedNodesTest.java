@@ -2,8 +2,8 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.run.status.StatusReport;
 import dev.kaptan.standalone.supervisor.RestartHistory;
 
 import io.fabric8.kubernetes.api.model.Pod;

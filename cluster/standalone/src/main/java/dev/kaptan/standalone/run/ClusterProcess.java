@@ -19,6 +19,7 @@ import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.platform.StopSignal;
 import dev.kaptan.standalone.run.component.StandaloneCluster;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.snapshot.RestoredStoreAdapter;
 import dev.kaptan.standalone.snapshot.SnapshotImages;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;

@@ -9,7 +9,7 @@ import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.platform.InterruptNotice;
-import dev.kaptan.standalone.run.ClusterReadiness;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 import dev.kaptan.standalone.supervisor.install.CommandLineBuilder;
 import dev.kaptan.standalone.supervisor.install.StartupCache;

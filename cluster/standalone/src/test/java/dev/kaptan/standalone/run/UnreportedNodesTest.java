@@ -11,6 +11,7 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
