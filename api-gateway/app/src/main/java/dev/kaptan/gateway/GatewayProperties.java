@@ -109,8 +109,7 @@ public record GatewayProperties(
         try {
             return version == null ? KubernetesRelease.DEFAULT : KubernetesRelease.parse(version);
         } catch (IllegalArgumentException e) {
-            throw new UserException(
-                    "kaptan.gateway.kubernetes-version: " + e.getMessage(), e);
+            throw new UserException("kaptan.gateway.kubernetes-version: " + e.getMessage(), e);
         }
     }
 

@@ -19,8 +19,7 @@ final class PropertyChecks {
 
     static void requireValue(String property, @Nullable Object value, String what) {
         if (value == null) {
-            throw new UserException(
-                    PREFIX + property + " is missing: set it to " + what);
+            throw new UserException(PREFIX + property + " is missing: set it to " + what);
         }
     }
 
@@ -34,8 +33,7 @@ final class PropertyChecks {
 
     static void requirePositive(String property, Number value) {
         if (!(value.doubleValue() > 0)) {
-            throw new UserException(
-                    PREFIX + property + " must be greater than 0, not " + value);
+            throw new UserException(PREFIX + property + " must be greater than 0, not " + value);
         }
     }
 }

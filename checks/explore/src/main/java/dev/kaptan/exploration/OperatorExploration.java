@@ -86,8 +86,8 @@ public record OperatorExploration(
      *
      * @param interrupted ends the exploration early, with the results so far
      * @param replayCommand returns the command that repeats the check with the given ID
-     * @throws UserException if a manifest is rejected, or the operator does not get
-     *     through the first scenario; the message ends with its last output
+     * @throws UserException if a manifest is rejected, or the operator does not get through the
+     *     first scenario; the message ends with its last output
      */
     public ExplorationReport run(
             Progress progress,

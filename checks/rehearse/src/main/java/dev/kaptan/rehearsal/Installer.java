@@ -71,8 +71,7 @@ final class Installer {
     /**
      * Installs a version, or upgrades to it.
      *
-     * @throws UserException if a chart does not render, or the tool fails for a reason
-     *     of its own
+     * @throws UserException if a chart does not render, or the tool fails for a reason of its own
      */
     Result apply(Version version) throws IOException, InterruptedException {
         var result =
@@ -261,8 +260,7 @@ final class Installer {
                     error,
                     List.of());
         }
-        throw new UserException(
-                "%s cannot be applied: %s".formatted(version.label(), error));
+        throw new UserException("%s cannot be applied: %s".formatted(version.label(), error));
     }
 
     /** The tools' messages may lack the group or the namespace. */

@@ -96,8 +96,7 @@ final class RehearsalRun implements AutoCloseable {
      * Rehearses a plan on a new cluster.
      *
      * @param namesVersion whether an error names the Kubernetes version
-     * @throws UserException if there is nothing to judge, as when the old version does
-     *     not install
+     * @throws UserException if there is nothing to judge, as when the old version does not install
      */
     static RehearsalReport.Run perform(
             Plan plan,
@@ -338,14 +337,15 @@ final class RehearsalRun implements AutoCloseable {
                         });
         var replaced = exercise(true);
         // Nearly every cluster provisions volumes, so that needs no warning. Nor does an API that
-// the rest of the repository uses.
+        // the rest of the repository uses.
         var added = new LinkedHashMap<ObjectRef, List<String>>();
         cluster.assumptions()
                 .forEach((text, object) -> {
                     if (!assumed.contains(text)
                             && !manifests.isEmpty()
                             && !object.is("StorageClass")
-&& !(object.isCustom() && plan.setup().provided().contains(object.group()))) {
+                            && !(object.isCustom()
+                                    && plan.setup().provided().contains(object.group()))) {
                         added.computeIfAbsent(object, any -> new ArrayList<>()).add(text);
                     }
                 });

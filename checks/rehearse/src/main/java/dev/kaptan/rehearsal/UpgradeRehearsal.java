@@ -118,8 +118,8 @@ public record UpgradeRehearsal(
     /**
      * Runs the rehearsal. No process and no temporary file is left when it returns.
      *
-     * @throws UserException if it cannot judge, as when a chart does not render. In a
-     *     GitOps repository, such a release is left out instead
+     * @throws UserException if it cannot judge, as when a chart does not render. In a GitOps
+     *     repository, such a release is left out instead
      */
     public RehearsalReport run(RehearsalReport.Policy policy)
             throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.ClusterAccess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ import java.util.function.Consumer;
             "  kaptan audit who-changed deployment/web -n shop",
             "  kaptan audit unused-permissions ann"
         })
+@ClusterAccess(ClusterAccess.Need.OWN_FILES)
 public final class AuditCommand implements Callable<Integer> {
 
     @Parameters(

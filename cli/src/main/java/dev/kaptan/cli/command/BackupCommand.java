@@ -1,16 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.standalone.config.EtcdOptions;
-import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.snapshot.BackupArchive;
-import dev.kaptan.standalone.snapshot.SnapshotWriter;
-import dev.kaptan.standalone.snapshot.volumes.VolumeData;
-import dev.kaptan.standalone.store.BackupEncryptionKeys;
-import dev.kaptan.state.backup.BackupFile;
-import dev.kaptan.state.client.StoreBackup;
-import dev.kaptan.state.client.StoreClient;
-import dev.kaptan.state.restore.MemberDataDirectory;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.admin.ClusterBackup;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Writes a backup of a store, consistent at one revision, to a file. */
@@ -37,6 +27,7 @@ import java.util.concurrent.Callable;
             "  kaptan backup cluster.backup",
             "  kaptan backup member.backup --member-dir /var/lib/kaptan"
         })
+@ClusterAccess(ClusterAccess.Need.NODES)
 public final class BackupCommand implements Callable<Integer> {
 
     @Mixin private StoreOptions store = new StoreOptions();
@@ -55,89 +46,17 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        BackupArchive.requireReplaceable(file);
+        var backup = ClusterBackup.to(file);
+        if (memberDirectory != null && store.hasEndpoints()) {
+            throw new UserException("--endpoints and --member-dir are mutually exclusive");
+        }
         if (memberDirectory != null) {
-            print(backUpMember(memberDirectory), file);
-        } else if (isOwnStore()) {
-            backUpCluster(store.cluster().directory());
+            backup.ofMember(memberDirectory);
+        } else if (store.hasEndpoints()) {
+            backup.ofStore(store.endpoints());
         } else {
-            print(backUpRunningStore(file), file);
+            backup.ofCluster(store.cluster().directory(), store.endpoints(), withoutVolumes);
         }
         return 0;
-    }
-
-    /** The snapshot of an external etcd must stay a file that {@code etcdutl} can restore. */
-    private boolean isOwnStore() throws IOException {
-        return !store.hasEndpoints()
-                && EtcdOptions.endpoints(new ConfigFile(store.cluster().directory()).read())
-                        == null;
-    }
-
-    private void backUpCluster(Path dataDirectory) throws IOException, InterruptedException {
-        boolean withVolumes =
-                !withoutVolumes && VolumeData.isSupported() && !VolumeData.isEmpty(dataDirectory);
-        try (var client = StoreClient.of(store.endpoints());
-                var archive =
-                        withVolumes
-                                ? BackupArchive.in(dataDirectory)
-                                : BackupArchive.beside(file)) {
-            var summary =
-                    new SnapshotWriter(dataDirectory)
-                            .write(
-                                    archive.directory(),
-                                    client,
-                                    !withoutVolumes,
-                                    System.err::println);
-            archive.pack(file);
-            print(
-                    new BackupFile.Summary(
-                            Files.size(file),
-                            summary.kaptanFormat(),
-                            summary.revision(),
-                            summary.keys()),
-                    archive.state());
-            if (withVolumes) {
-                System.out.printf(
-                        "It includes the volumes of this host, unencrypted: %d.%n",
-                        VolumeData.count(archive.directory()));
-            }
-        }
-    }
-
-    private BackupFile.Summary backUpRunningStore(Path target) throws IOException {
-        try (var client = StoreClient.of(store.endpoints())) {
-            return StoreBackup.take(client, target.toAbsolutePath());
-        }
-    }
-
-    private BackupFile.Summary backUpMember(Path directory) throws IOException {
-        if (store.hasEndpoints()) {
-            throw new UserException(
-                    "--endpoints and --member-dir are mutually exclusive");
-        }
-        return StoreBackup.take(
-                new MemberDataDirectory(directory.toAbsolutePath().normalize()),
-                file.toAbsolutePath());
-    }
-
-    private void print(BackupFile.Summary summary, Path state) throws IOException {
-        System.out.println(
-                summary.kaptanFormat()
-                        ? "Backup of %d keys at revision %d in %s (%d bytes), verified."
-                                .formatted(
-                                        summary.keys(), summary.revision(), file, summary.bytes())
-                        : ("Snapshot of etcd in %s (%d bytes), checksum verified; restore it with:"
-                                        + " etcdutl snapshot restore")
-                                .formatted(file, summary.bytes()));
-        var keys =
-                summary.kaptanFormat()
-                        ? BackupEncryptionKeys.of(new BackupFile(state).read().view())
-                        : Set.of();
-        if (!keys.isEmpty()) {
-            System.out.printf(
-                    "Its Secrets are encrypted with the keys %s in pki/encryption.yaml: keep a copy"
-                            + " of that file separate from the backup.%n",
-                    keys);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
@@ -23,6 +24,7 @@ import java.util.concurrent.Callable;
                     + " certificates are renewed automatically."
         },
         footer = {"  kaptan certificates renew", "  kaptan certificates recreate"})
+@ClusterAccess(ClusterAccess.Need.NODES)
 final class CertificatesCommand implements Callable<Integer> {
 
     enum Action {

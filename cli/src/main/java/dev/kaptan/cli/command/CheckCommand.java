@@ -7,6 +7,7 @@ import dev.kaptan.cli.check.ClusterSecurityProbes;
 import dev.kaptan.cli.check.SecurityReport;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.text.TextTable;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
@@ -38,6 +39,7 @@ import java.util.concurrent.Callable;
             "The exit code is 1 if a check fails."
         },
         footer = {"  kaptan check security", "  kaptan check security -o json"})
+@ClusterAccess(ClusterAccess.Need.NODES)
 public final class CheckCommand implements Callable<Integer> {
 
     enum Subject {

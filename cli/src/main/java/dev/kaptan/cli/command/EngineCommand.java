@@ -2,20 +2,21 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.runtime.embedded.EngineUpdater;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.engine.EngineNotices;
 import dev.kaptan.standalone.engine.EngineSelector;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
 
 /** Checks and updates the packages that Kaptan has downloaded for a cluster. */
 @Command(
         name = "engine",
         description = "Check and update the downloaded container engine and network tools.",
         footer = {"  kaptan engine check", "  kaptan engine update"})
+@ClusterAccess(ClusterAccess.Need.NODE_FILES)
 public final class EngineCommand {
 
     private static final String NOTHING_FETCHED =
@@ -23,23 +24,6 @@ public final class EngineCommand {
                     + " host's package manager.";
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
-
-    /** Returns a startup notice if the last check found newer packages, or else an empty string. */
-    static String notice(Path dataDirectory) throws IOException {
-        var newer = new EngineUpdater(EngineSelector.directory(dataDirectory)).available();
-        return newer.isEmpty()
-                ? ""
-                : "Newer engine packages are available (%s): run kaptan engine update to install them without stopping containers.%n"
-                        .formatted(String.join(", ", newer));
-    }
-
-    /** Checks the host's package lists, and returns a notice if they have newer packages. */
-    static Optional<String> pendingUpdate(Path dataDirectory) throws IOException {
-        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
-        return updates.hasPackages() && updates.check()
-                ? Optional.of(notice(dataDirectory).strip()).filter(text -> !text.isEmpty())
-                : Optional.empty();
-    }
 
     @Command(
             name = "check",
@@ -53,7 +37,7 @@ public final class EngineCommand {
             return;
         }
         boolean known = updates.check();
-        var notice = notice(dataDirectory).strip();
+        var notice = EngineNotices.notice(dataDirectory).strip();
         if (!notice.isEmpty()) {
             System.out.println(notice);
         } else if (known) {

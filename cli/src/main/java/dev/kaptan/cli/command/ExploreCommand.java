@@ -244,8 +244,7 @@ final class ExploreCommand implements Callable<Integer> {
             return null;
         }
         if (!engine.equals(ClusterMetadata.EMBEDDED)) {
-            throw new UserException(
-                    "--engine must be simulated or embedded, not " + engine);
+            throw new UserException("--engine must be simulated or embedded, not " + engine);
         }
         if (nodes != 1 || Objects.requireNonNullElse(jobs, 1) != 1) {
             throw new UserException(

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.HostName;
+import dev.kaptan.standalone.admin.Autostart;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class HostOptions {
 
     void enableAutostart(ClusterHandle cluster) throws InterruptedException {
         if (!noAutostart) {
-            AutostartCommand.tryInstall(cluster);
+            Autostart.tryInstall(cluster);
         }
     }
 }

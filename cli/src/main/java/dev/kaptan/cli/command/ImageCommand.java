@@ -1,19 +1,16 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.CommandErrors;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.admin.container.NodeImageBuilder;
 import dev.kaptan.standalone.engine.ClusterImages;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
-import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.ImageLoader;
-import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.Installation;
 
 import picocli.CommandLine.Command;
@@ -32,6 +29,7 @@ import java.util.function.Supplier;
         name = "image",
         description = "Load, list and remove the images that the cluster's Pods can use.",
         footer = {"  kaptan image list", "  kaptan image prune"})
+@ClusterAccess(ClusterAccess.Need.NODES)
 final class ImageCommand {
 
     /** The subcommand that works on this host, even if the cluster has a container. */
@@ -63,7 +61,7 @@ final class ImageCommand {
             System.out.println("Nothing to load: simulated containers need no images.");
             return 0;
         }
-        var loader = new ImageLoader(cluster.directory(), runningEngine(cluster));
+        var loader = new ImageLoader(cluster.directory(), ClusterImages.runningEngine(cluster));
         int code = 0;
         for (var source : sources) {
             try {
@@ -177,31 +175,6 @@ final class ImageCommand {
 
     private ClusterImages open() throws IOException {
         var cluster = selector.cluster();
-        return ClusterImages.open(cluster.directory(), runningEngine(cluster));
-    }
-
-    /**
-     * Returns the cluster's container engine.
-     *
-     * @throws UserException if it is simulated or stopped
-     */
-    static NodeEngine runningEngine(ClusterHandle cluster) throws IOException {
-        if (!cluster.isJoinedNode()) {
-            cluster.require(cluster.layout().kubeconfig());
-        }
-        if (cluster.isSimulated()) {
-            throw new UserException(
-                    "the containers of this cluster are simulated: they need no images");
-        }
-        var engine = EngineSelector.forRemoval(cluster.directory(), null);
-        if (!engine.mayBeRunning()) {
-            throw new UserException(
-                    engine instanceof NodeEngine.Docker docker
-                            ? "the Docker engine at " + docker.host() + " is not running"
-                            : "the cluster's engine is not running: "
-                                    + cluster.command(cluster.isJoinedNode() ? "join" : "up")
-                                    + " starts it");
-        }
-        return engine;
+        return ClusterImages.open(cluster.directory(), ClusterImages.runningEngine(cluster));
     }
 }

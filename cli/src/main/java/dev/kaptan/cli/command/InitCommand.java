@@ -3,15 +3,11 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.standalone.config.AdvertiseAddressChecker;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.admin.HostJoiner;
+import dev.kaptan.standalone.admin.JoinTokens;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
-import dev.kaptan.standalone.datadir.ClusterSetting;
-import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
-import dev.kaptan.standalone.supervisor.ClusterLauncher;
-import dev.kaptan.standalone.supervisor.ClusterProcessRole;
-import dev.kaptan.standalone.supervisor.ClusterState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +16,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Sets up the first host of a cluster with several hosts. */
@@ -33,6 +28,7 @@ import java.util.concurrent.Callable;
         },
         footer = {"  kaptan init", "  kaptan init --control-plane"},
         modelTransformer = ConfigFlags.class)
+@ClusterAccess(ClusterAccess.Need.OTHER_HOSTS)
 final class InitCommand implements Callable<Integer> {
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
@@ -50,20 +46,8 @@ final class InitCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
         var name = nodeName(cluster);
-        var launcher = new ClusterLauncher(cluster, System.out);
-        var state = launcher.stateBeforeStart();
-        if (state.isStopped()) {
-            var flags = flags(cluster);
-            DataDirectoryMarker.claim(cluster.directory());
-            ClusterMetadata.update(cluster.directory(), metadata -> metadata.withNodeName(name));
-            launcher.start(ClusterProcessRole.CLUSTER, flags);
-        } else if (state.phase() == ClusterState.Phase.STARTING) {
-            launcher.awaitReady(); // an earlier init was interrupted
-        } else {
-            System.out.printf(
-                    "Kaptan is already running and keeps its options: %s changes them.%n",
-                    cluster.command("restart"));
-        }
+        HostJoiner.startFirstHost(cluster, ConfigFlags.specifiedFlags(spec), name);
+
         host.enableAutostart(cluster);
         if (controlPlane) {
             printJoinCommand(cluster, true, "two more control plane hosts");
@@ -97,21 +81,10 @@ final class InitCommand implements Callable<Integer> {
         return saved;
     }
 
-    private List<String> flags(ClusterHandle cluster) throws IOException {
-        var settings = ConfigFlags.specifiedFlags(spec);
-        var config = new ConfigFile(cluster.directory()).readIfMarked().with(settings);
-        if (!config.isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS)) {
-            settings.put(
-                    ClusterSetting.APISERVER_ADVERTISE_ADDRESS,
-                    AdvertiseAddressChecker.ofDefaultRoute());
-        }
-        return StartOptions.flags(cluster, settings);
-    }
-
     private static void printJoinCommand(ClusterHandle cluster, boolean controlPlane, String where)
             throws IOException, InterruptedException {
-        var ttl = TokenCommand.defaultTtl(controlPlane);
-        var command = TokenCommand.joinCommand(cluster, ttl, controlPlane);
+        var ttl = JoinTokens.defaultTtl(controlPlane);
+        var command = JoinTokens.joinCommand(cluster, ttl, controlPlane);
         System.out.printf(
                 "%nRun this as root on %s within %d hours:%n%n  %s%n",
                 where, ttl.toHours(), command);

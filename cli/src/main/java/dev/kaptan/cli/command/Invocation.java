@@ -1,6 +1,13 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.clusterfile.ClusterFile;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.admin.ClusterPlace;
+import dev.kaptan.standalone.admin.container.ContainerCluster;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
@@ -19,11 +26,12 @@ import java.util.stream.Stream;
  *
  * @param parsed the result for the root command, which has a subcommand
  */
-record Invocation(ParseResult parsed) {
+record Invocation(ParseResult parsed) implements ClusterPlace.PendingCommand {
     /** With one of these, a command works on another store than the cluster's. */
     private static final List<String> OTHER_STORE = List.of("--endpoints", "--member-dir");
 
-    String command() {
+    @Override
+    public String name() {
         return parsed.subcommand().commandSpec().name();
     }
 
@@ -31,7 +39,26 @@ record Invocation(ParseResult parsed) {
         return parsed.subcommand().commandSpec().userObject();
     }
 
-    List<String> arguments() {
+    @Override
+    public ClusterAccess.Need need() {
+        return instance().getClass().getAnnotation(ClusterAccess.class).value();
+    }
+
+    @Override
+    public @Nullable String engine() throws IOException {
+        var flag = need() == ClusterAccess.Need.START ? value(ClusterSetting.ENGINE.flag()) : null;
+        return flag == null && instance() instanceof UpCommand up && up.clonesSimulatedCluster()
+                ? ClusterMetadata.SIMULATED
+                : flag;
+    }
+
+    @Override
+    public int runIn(ContainerCluster container) throws IOException, InterruptedException {
+        return new ContainerInvocation(this).run(container);
+    }
+
+    @Override
+    public List<String> arguments() {
         return parsed.originalArgs();
     }
 
@@ -49,9 +76,10 @@ record Invocation(ParseResult parsed) {
         return kept;
     }
 
-    /** Returns false if the options turn a command away from its cluster. */
+    /** Returns false if the command needs nothing of its cluster, or the options turn it away. */
     boolean usesCluster() {
-        return levels().noneMatch(ParseResult::isUsageHelpRequested)
+        return instance().getClass().isAnnotationPresent(ClusterAccess.class)
+                && levels().noneMatch(ParseResult::isUsageHelpRequested)
                 && levels().noneMatch(
                                 level -> level.commandSpec().name().equals(ImageCommand.BUILD))
                 && OTHER_STORE.stream().allMatch(option -> value(option) == null);
@@ -72,5 +100,32 @@ record Invocation(ParseResult parsed) {
                 .map(level -> level.matchedOption(option).originalStringValues().getLast())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the arguments with flags in the file's place, or null if they name no file. */
+    @Nullable List<String> withoutClusterFile() throws IOException {
+        var command = parsed.subcommand();
+        var file = value(ClusterFileOption.FLAG);
+        if (file == null
+                || command.isUsageHelpRequested()
+                || command.commandSpec().mixins().values().stream()
+                        .noneMatch(mixin -> mixin.userObject() instanceof ClusterFileOption)) {
+            return null;
+        }
+        var flags = ConfigFlags.specifiedFlags(command.commandSpec());
+        var described = ClusterFile.read(Path.of(file), value("--name"), flags, System.getenv());
+        described.notes().forEach(note -> System.out.println("  " + note));
+        var arguments = new ArrayList<>(without(List.of(ClusterFileOption.FLAG), arguments()));
+        described
+                .settings()
+                .forEach((setting, value) -> {
+                    if (!flags.containsKey(setting)) {
+                        arguments.add(setting.flag() + "=" + value);
+                    }
+                });
+        if (described.name() != null && value("--name") == null && value("--data-dir") == null) {
+            arguments.add("--name=" + described.name());
+        }
+        return arguments;
     }
 }

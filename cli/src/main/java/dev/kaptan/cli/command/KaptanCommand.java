@@ -2,9 +2,11 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.audit.AuditCommand;
 import dev.kaptan.cli.login.LoginCommand;
+import dev.kaptan.cli.options.CommandRunner;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.service.CommandErrors;
 import dev.kaptan.service.NativeImage;
+import dev.kaptan.standalone.admin.ClusterPlace;
 import dev.kaptan.standalone.platform.InterruptNotice;
 
 import picocli.CommandLine;
@@ -35,7 +37,7 @@ import java.util.Set;
         description = "Run a Kubernetes-compatible cluster in one process.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"  kaptan up", "  kaptan kubectl get nodes", "  kaptan up --help"})
-public final class KaptanCommand implements Runnable {
+public final class KaptanCommand implements Runnable, CommandRunner {
 
     /** The commands of one task, in the order in which the help lists them. */
     private record Group(String heading, List<Class<?>> commands) {
@@ -177,7 +179,7 @@ public final class KaptanCommand implements Runnable {
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(HELP_WIDTH)
                 .setUsageHelpLongOptionsMaxWidth(HELP_WIDTH / 3)
-                .setExecutionStrategy(KaptanCommand::execute)
+                .setExecutionStrategy(KaptanCommand::executeParsed)
                 .setParameterExceptionHandler(
                         (failure, _) -> fail(failure.getCommandLine(), failure))
                 .setExecutionExceptionHandler((failure, command, _) -> fail(command, failure));
@@ -215,7 +217,7 @@ public final class KaptanCommand implements Runnable {
         command.getSubcommands().values().forEach(KaptanCommand::complete);
     }
 
-    private static int execute(ParseResult parsed) {
+    private static int executeParsed(ParseResult parsed) {
         if (parsed.hasSubcommand() && runsUntilStopped(parsed.subcommand())) {
             return dispatch(parsed);
         }
@@ -229,12 +231,13 @@ public final class KaptanCommand implements Runnable {
         try {
             if (parsed.hasSubcommand()) {
                 var invocation = new Invocation(parsed);
-                var expanded = ClusterFileOption.expand(invocation);
+                var expanded = invocation.withoutClusterFile();
                 if (expanded != null) {
                     return run(expanded);
                 }
-                new RootlessCommandForwarder(invocation).forward();
-                forwarded = new ContainerCommandForwarder(invocation).forward();
+                if (invocation.usesCluster()) {
+                    forwarded = ClusterPlace.of(invocation.cluster()).forward(invocation);
+                }
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             throw new ExecutionException(
@@ -257,6 +260,11 @@ public final class KaptanCommand implements Runnable {
                                 ? UsageErrorFormatter.describe(invalid)
                                 : "kaptan: " + CommandErrors.describe(failure));
         return 1;
+    }
+
+    @Override
+    public int execute(List<String> arguments) {
+        return run(arguments);
     }
 
     @Override

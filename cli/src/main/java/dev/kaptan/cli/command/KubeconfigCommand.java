@@ -2,8 +2,6 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.datadir.UserKubeconfig;
-import dev.kaptan.standalone.platform.UserDirectories;
-import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,28 +35,10 @@ final class KubeconfigCommand implements Callable<Integer> {
         var cluster = selector.cluster();
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
         if (merge) {
-            merge(cluster);
+            UserKubeconfig.current().mergeAndReport(cluster.layout());
         } else {
             System.out.print(Files.readString(kubeconfig));
         }
         return 0;
-    }
-
-    static UserKubeconfig userKubeconfig() {
-        return UserKubeconfig.find(System.getenv("KUBECONFIG"), UserDirectories.home());
-    }
-
-    /** A further start must not undo the user's choice of a context or a namespace. */
-    static void mergeIfMissing(ClusterHandle cluster) throws IOException {
-        if (!userKubeconfig().isCurrentFor(cluster.layout())) {
-            merge(cluster);
-        }
-    }
-
-    private static void merge(ClusterHandle cluster) throws IOException {
-        var target = userKubeconfig();
-        System.out.printf(
-                "Added the context %s to %s and selected it.%n",
-                target.merge(cluster.layout()), target.file());
     }
 }

@@ -1,10 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.helpers.text.TextTable;
-import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.standalone.admin.container.ContainerCluster;
+import dev.kaptan.standalone.admin.ClusterPlace;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
-import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 import dev.kaptan.standalone.supervisor.install.Installation;
 
 import picocli.CommandLine.Command;
@@ -13,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
@@ -36,28 +33,13 @@ final class ListCommand implements Callable<Integer> {
                 rows.add(
                         List.of(
                                 String.valueOf(cluster.name()),
-                                state(cluster),
+                                ClusterPlace.of(cluster).describeState(),
                                 server(cluster),
                                 cluster.layout().kubeconfig().toString()));
             }
         }
         TextTable.of(rows).forEach(System.out::println);
         return 0;
-    }
-
-    private static String state(ClusterHandle cluster) throws IOException, InterruptedException {
-        var engine = cluster.outerEngine();
-        if (engine != null) {
-            try (var container = new ContainerCluster(cluster, engine)) {
-                return container.isRunning() ? "running" : "stopped";
-            } catch (ContainerRuntimeException engineIsDown) {
-                return "stopped";
-            }
-        }
-        var state = cluster.state();
-        return state.role() == ClusterProcessRole.STORE
-                ? "store"
-                : state.phase().name().toLowerCase(Locale.ROOT);
     }
 
     private static String server(ClusterHandle cluster) throws IOException {

@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.run.status.ClusterDump;
 
 import org.apache.commons.io.input.ReversedLinesFileReader;
@@ -25,6 +26,7 @@ import java.util.concurrent.Callable;
         name = "logs",
         description = "Print the log of the cluster's services, or export all logs.",
         footer = {"  kaptan logs", "  kaptan logs -f", "  kaptan logs --export build/cluster"})
+@ClusterAccess(ClusterAccess.Need.OWN_FILES)
 final class LogsCommand implements Callable<Integer> {
 
     static final String EXPORT = "--export";

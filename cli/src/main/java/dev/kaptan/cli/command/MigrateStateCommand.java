@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.store.EtcdctlEndpointParser;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreMigration;
@@ -26,6 +27,7 @@ import java.util.concurrent.Callable;
                     + " the store."
         },
         footer = "  kaptan migrate-state --from 127.0.0.1:2379 --to etcd.example.org:2379")
+@ClusterAccess(ClusterAccess.Need.EXTERNAL_STORE)
 public final class MigrateStateCommand implements Callable<Integer> {
 
     @Option(

@@ -1,24 +1,20 @@
 package dev.kaptan.cli.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.cluster.snapshot.ExportKey;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The source of an export's passphrase. It is never an argument, which other users could see. */
 final class PassphraseOptions {
-    static final String FLAG = "--passphrase-file";
+    static final String FLAG = SavedCluster.PASSPHRASE_FLAG;
 
     @Option(
             names = FLAG,
@@ -31,16 +27,6 @@ final class PassphraseOptions {
 
     boolean hasFile() {
         return file != null;
-    }
-
-    /** Decrypts the Secrets of a saved cluster, and returns the passphrase if it has needed one. */
-    @Nullable String unlock(SavedCluster saved) throws IOException {
-        if (!saved.needsPassphrase()) {
-            return null;
-        }
-        var passphrase = read(false);
-        saved.unlock(passphrase);
-        return passphrase;
     }
 
     /**
@@ -72,13 +58,5 @@ final class PassphraseOptions {
         var console = System.console();
         var typed = console == null || !console.isTerminal() ? null : console.readPassword(text);
         return typed == null ? "" : new String(typed);
-    }
-
-    /** Hands a passphrase to a cluster's container, and returns the argument that names it. */
-    static String forward(String passphrase, ContainerCluster container)
-            throws IOException, InterruptedException {
-        var staged = container.stage(Path.of("passphrase"));
-        container.upload(new ByteArrayInputStream((passphrase + "\n").getBytes(UTF_8)), staged);
-        return FLAG + "=" + staged;
     }
 }

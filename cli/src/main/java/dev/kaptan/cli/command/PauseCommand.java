@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.supervisor.ClusterPauser;
 
 import picocli.CommandLine.Command;
@@ -14,6 +15,7 @@ import java.util.concurrent.Callable;
         name = "pause",
         description = "Suspend a cluster and its containers, so that they use no CPU.",
         footer = {"  kaptan pause", "  kaptan resume"})
+@ClusterAccess(ClusterAccess.Need.NODES)
 final class PauseCommand implements Callable<Integer> {
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();

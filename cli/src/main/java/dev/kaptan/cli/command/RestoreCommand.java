@@ -1,31 +1,10 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.service.DurableFiles;
-import dev.kaptan.standalone.config.ServiceCidrAllocator;
-import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.config.StoreMember;
-import dev.kaptan.standalone.config.StoreTopology;
-import dev.kaptan.standalone.datadir.DataDirectory;
-import dev.kaptan.standalone.datadir.DataDirectoryLayout;
-import dev.kaptan.standalone.datadir.DataDirectoryMarker;
-import dev.kaptan.standalone.engine.EngineSelector;
-import dev.kaptan.standalone.join.ControlPlaneConfig;
-import dev.kaptan.standalone.pki.ClusterRootKeys;
-import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.admin.ClusterRestorer;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.run.LeftoverServiceRulesCleaner;
-import dev.kaptan.standalone.snapshot.NewClusterIdentity;
-import dev.kaptan.standalone.snapshot.SavedCluster;
-import dev.kaptan.standalone.snapshot.SnapshotRestorer;
-import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
-import dev.kaptan.standalone.snapshot.volumes.VolumeData;
-import dev.kaptan.standalone.store.BackupEncryptionKeys;
-import dev.kaptan.standalone.supervisor.ClusterHandle;
-import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 import dev.kaptan.state.restore.RestoredClusterState;
 
 import org.jspecify.annotations.Nullable;
@@ -36,12 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 
 /**
@@ -56,6 +30,7 @@ import java.util.concurrent.Callable;
             "Resource versions never go backwards."
         },
         footer = "  kaptan down && kaptan restore cluster.backup --force")
+@ClusterAccess(ClusterAccess.Need.NODE_FILES)
 public final class RestoreCommand implements Callable<Integer> {
 
     @Parameters(
@@ -105,213 +80,18 @@ public final class RestoreCommand implements Callable<Integer> {
         if (bump < 0) {
             throw new UserException("--bump-revision must not be negative: " + bump);
         }
+        var restorer = new ClusterRestorer(file, token, bump, force);
         try (var _ = Platform.current().createPrivateFiles()) {
             if (memberDirectory != null) {
-                restoreMember(memberDirectory.toAbsolutePath().normalize());
+                restorer.restoreMember(memberDirectory.toAbsolutePath().normalize());
             } else {
                 var cluster = selector.cluster();
-                cluster.requireStopped();
-                DataDirectoryMarker.claimExisting(cluster.directory());
-                var saved = SavedCluster.read(file);
-                passphrase.unlock(saved);
-                if (NewClusterIdentity.isCopy(saved.identity(""), cluster.directory())) {
-                    sharing.check(saved, cluster.directory());
-                }
-                restoreCluster(cluster, saved);
+                restorer.restoreCluster(
+                        cluster, () -> passphrase.read(false), sharing.isAgreed(), alone);
                 System.out.println(
                         "Run " + cluster.command("up") + " to start the restored cluster.");
             }
         }
         return 0;
-    }
-
-    private void restoreCluster(ClusterHandle cluster, SavedCluster saved)
-            throws IOException, InterruptedException {
-        try (var held = DataDirectory.open(cluster.directory())) {
-            if (!alone) {
-                ControlPlaneConfig.requireSingleNode(
-                        held.path(),
-                        "a restore would create a second cluster; use --alone if this node is the"
-                                + " only one left");
-            }
-            new VolumeData(held.path()).replacer().finish();
-            int members = new StoreTopology(held.path()).members();
-            requireReplaceable(held.path(), StoreMember.directories(members));
-            restoreCluster(cluster, saved, members);
-        }
-    }
-
-    private void restoreCluster(ClusterHandle cluster, SavedCluster saved, int members)
-            throws IOException, InterruptedException {
-        var directory = cluster.directory();
-        var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
-        long revision = saved.store().revision();
-        var needed = BackupEncryptionKeys.of(saved.store().view());
-        var restorer = new SnapshotRestorer(directory);
-        boolean isNew =
-                !cluster.layout().hasStore()
-                        && !Files.exists(cluster.layout().storeCreated())
-                        && !cluster.hasSharedControlPlane();
-        var origin = isNew ? adoptIdentity(cluster, saved) : checkIdentity(cluster, saved);
-        createKeysOfNewDirectory(directory, needed);
-        long minRevision = new StoreSnapshotRepository(directory).stoppedStoreRevision();
-        var result =
-                restorer.replace(
-                        saved,
-                        origin,
-                        bump == 0 ? 0 : Math.max(bump, minRevision + 1 - revision),
-                        name);
-        report(result.state(), revision);
-        if (result.volumes() > 0) {
-            System.out.printf("Restored volumes: %d.%n", result.volumes());
-        }
-        result.notes().forEach(System.out::println);
-        restoreServiceNetwork(directory, saved.services());
-        new StoreTopology(directory).record(members);
-        var plane = ControlPlaneConfig.read(directory);
-        if (plane != null) {
-            plane.asSingleMember(name).write(directory);
-        }
-        reportMissingKeys(directory, needed);
-    }
-
-    /** Runs before the store is written, so that a crash leaves none without its identity. */
-    private static SnapshotManifest adoptIdentity(ClusterHandle cluster, SavedCluster saved)
-            throws IOException, InterruptedException {
-        var origin = new NewClusterIdentity(cluster.directory(), cluster.name()).adopt(saved);
-        restoreServiceNetwork(cluster.directory(), saved.services());
-        NewClusterIdentity.omittedOptions(origin, Set.of()).forEach(System.out::println);
-        return origin;
-    }
-
-    private static SnapshotManifest checkIdentity(ClusterHandle cluster, SavedCluster saved)
-            throws IOException {
-        var origin = saved.identity(cluster.directory().toString());
-        if (!Files.exists(cluster.layout().metadata()) && !cluster.hasSharedControlPlane()) {
-            new NewClusterIdentity(cluster.directory(), cluster.name()).adoptNodeName(origin);
-        }
-        if (saved.hasKnownNodes()) {
-            var restorer = new SnapshotRestorer(cluster.directory());
-            restorer.requireSameNodes(origin);
-            restorer.addMissingNodes(origin);
-        }
-        return origin;
-    }
-
-    /** A start creates no keys beside a store. An encryption key that is needed must be copied. */
-    private static void createKeysOfNewDirectory(Path directory, Set<String> needed)
-            throws IOException {
-        if (!Files.exists(new DataDirectoryLayout(directory).caCertificate())) {
-            for (var created :
-                    new ClusterRootKeys(directory).createMissing(Instant.now(), needed.isEmpty())) {
-                if (created.endsWith("pki/ca.key")) {
-                    System.out.println(
-                            "Created new certificate authorities, which reject earlier kubeconfigs."
-                                + " To keep the old ones, copy pki/ from the backed-up cluster.");
-                }
-            }
-        }
-    }
-
-    /** Adopts the backup's Service CIDR, if it is free, so that Services keep their IPs. */
-    private static void restoreServiceNetwork(Path directory, @Nullable ServiceNetwork restored)
-            throws IOException, InterruptedException {
-        var choice = ServiceCidrAllocator.of(directory);
-        var network = restored == null ? null : choice.chooseFor(restored);
-        if (network != null && !network.equals(choice.saved())) {
-            if (!network.equals(restored)) {
-                System.out.printf(
-                        "Another cluster on this host has the backup's Service CIDR, so the"
-                                + " Services move to %s.%n",
-                        network.services());
-            }
-            var ranges = choice.release();
-            if (!ranges.isEmpty()) {
-                new LeftoverServiceRulesCleaner(directory, ranges)
-                        .remove(EngineSelector.of(directory, null));
-            }
-            choice.reserve(network);
-        }
-    }
-
-    private static void reportMissingKeys(Path directory, Set<String> needed) throws IOException {
-        var file = new EncryptionKeyFile(new DataDirectoryLayout(directory).encryptionConfig());
-        if (Files.exists(file.path())) {
-            needed.removeAll(EncryptionConfigEditor.keyNamesIn(file.text()));
-        }
-        if (!needed.isEmpty()) {
-            System.out.printf(
-                    "Its Secrets are encrypted with the keys %s, which are missing from %s: copy"
-                            + " that file from the backed-up cluster before starting.%n",
-                    needed, file.path());
-        }
-    }
-
-    private static boolean isEmpty(Path directory) throws IOException {
-        return DataDirectoryLayout.children(directory).isEmpty();
-    }
-
-    private void restoreMember(Path directory) throws IOException {
-        if (token == null) {
-            throw new UserException(
-                    "--member-dir requires --cluster-token: a new name, the same for all members");
-        }
-        var parent = directory.getParent();
-        if (parent == null) {
-            throw new UserException(
-                    "--member-dir cannot be the root directory: " + directory);
-        }
-        if (!isEmpty(directory)
-                && !Files.exists(directory.resolve("cluster-token"))
-                && !Files.exists(directory.resolve("lock"))) {
-            throw new UserException(
-                    directory
-                            + " is not empty and contains no store: choose a new or empty"
-                            + " --member-dir");
-        }
-        var saved = SavedCluster.read(file);
-        if (saved.isExport()) {
-            throw new UserException(
-                    file + " is an export, which only a cluster can take");
-        }
-        if (saved.archive() != null && !saved.archive().trees().isEmpty()) {
-            throw new UserException(
-                    file
-                            + " includes volumes, which a member cannot take: extract its store"
-                            + " with tar -xf FILE state");
-        }
-        DurableFiles.createDirectories(parent);
-        var names = List.of(directory.getFileName().toString());
-        var staged = new AtomicDirectoryReplacer(parent, names, VolumeData::remove);
-        staged.finish();
-        requireReplaceable(parent, names);
-        var backup = saved.store();
-        var restored = RestoredClusterState.of(backup, bump, token);
-        restored.write(staged.stage(names.getFirst()));
-        staged.commit(names);
-        report(restored, backup.revision());
-    }
-
-    private void requireReplaceable(Path parent, List<String> names) throws IOException {
-        for (var name : names) {
-            if (!force && !isEmpty(parent.resolve(name))) {
-                throw new UserException(
-                        parent.resolve(name)
-                                + " already contains a store: use --force to replace it and keep it"
-                                + " as "
-                                + name
-                                + ".replaced");
-            }
-        }
-    }
-
-    private static void report(RestoredClusterState member, long backupRevision) {
-        System.out.printf(
-                "Restored %d keys from revision %d; the store continues at revision %d as cluster"
-                        + " %s.%n",
-                member.store().view().keyCount(),
-                backupRevision,
-                member.store().revision(),
-                member.clusterToken());
     }
 }

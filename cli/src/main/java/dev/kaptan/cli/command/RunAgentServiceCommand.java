@@ -1,21 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.agent.AgentApplication;
-import dev.kaptan.agent.config.AgentProperties;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
-import dev.kaptan.helpers.UserException;
-import dev.kaptan.runtime.address.PodCidrs;
-import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.datadir.ClusterConfig;
-import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.platform.NodeContainerEnvironment;
-import dev.kaptan.standalone.platform.StopSignal;
-import dev.kaptan.standalone.ports.PortPublisher;
-import dev.kaptan.standalone.run.ContainerEngineStarter;
-
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.kaptan.standalone.run.AgentServiceRunner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +9,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Unmatched;
 
 import java.io.IOException;
-import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,47 +28,9 @@ final class RunAgentServiceCommand implements Callable<Integer> {
 
     @Unmatched private List<String> properties = new ArrayList<>();
 
-    private final StopSignal stop = new StopSignal();
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        stop.installShutdownHook();
-        try (var agent = AgentApplication.start(properties.toArray(String[]::new));
-                var _ = startEngine(agent.getBean(AgentProperties.class));
-                var _ = publishPorts(agent.getBean(KubernetesClient.class).getMasterUrl());
-                var _ = HeapShrinker.start()) {
-            stop.await();
-        } finally {
-            stop.markStopped();
-        }
+        new AgentServiceRunner(publisherKubeconfig, properties).run();
         return 0;
-    }
-
-    private static ContainerEngineStarter startEngine(AgentProperties agent)
-            throws IOException, InterruptedException {
-        var directory = agent.engineDir();
-        if (directory == null) {
-            throw new UserException("kaptan.agent.engine-dir is required");
-        }
-        var engine =
-                new NodeEngine.Embedded(
-                        directory, PodCidrs.parse(agent.clusterCidr()).requireIpv4());
-        return ContainerEngineStarter.of(
-                directory.resolveSibling(""),
-                engine,
-                List.of(agent.nodeName()),
-                ClusterConfig.DEFAULTS);
-    }
-
-    /** The administrator's kubeconfig has the host's address of the server, not the agent's. */
-    private @Nullable PortPublisher publishPorts(URL server) {
-        var engine = NodeContainerEnvironment.publishingEngine();
-        if (engine == null || publisherKubeconfig == null) {
-            return null;
-        }
-        var credentials = new Credentials.Kubeconfig(publisherKubeconfig, server.toString());
-        var client = KubernetesClientFactory.open(credentials, "port-publisher");
-        return PortPublisher.throughEngine(
-                client, engine, true, ServiceNetwork.DEFAULT.loadBalancerRange());
     }
 }

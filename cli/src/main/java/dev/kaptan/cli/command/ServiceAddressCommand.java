@@ -54,7 +54,6 @@ final class ServiceAddressCommand implements Callable<Integer> {
     }
 
     private UserException invalid(String reason) {
-        return new UserException(
-                "the Service %s/%s %s".formatted(namespace, name, reason));
+        return new UserException("the Service %s/%s %s".formatted(namespace, name, reason));
     }
 }

@@ -2,18 +2,9 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.standalone.config.EtcdOptions;
-import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.datadir.DataDirectory;
-import dev.kaptan.standalone.datadir.DataDirectoryMarker;
-import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.admin.ClusterSnapshots;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.snapshot.SnapshotExporter;
-import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
-import dev.kaptan.standalone.store.StoreEndpointsFile;
-import dev.kaptan.standalone.supervisor.ClusterHandle;
-import dev.kaptan.standalone.supervisor.ClusterProcessRole;
-import dev.kaptan.state.client.StoreClient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +14,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -45,6 +35,7 @@ import java.util.concurrent.Callable;
             "  kaptan snapshot list",
             "  kaptan snapshot export prepared.kaptan --images"
         })
+@ClusterAccess(ClusterAccess.Need.NODES)
 public final class SnapshotCommand implements Callable<Integer> {
 
     enum Action {
@@ -88,8 +79,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var cluster = selector.cluster();
-        cluster.requireNotJoined("holds the state");
+
         if (action != Action.LIST && name.isEmpty()) {
             throw new UserException(
                     isExport()
@@ -99,13 +89,22 @@ public final class SnapshotCommand implements Callable<Integer> {
         if (!isExport() && (images || noPassphrase || passphrase.hasFile())) {
             throw new UserException("--images and the passphrase apply only to export");
         }
-        DataDirectoryMarker.claimExisting(cluster.directory());
-        if (!Files.exists(cluster.layout().snapshots())) {
-            cluster.require(cluster.layout().pki());
+        var snapshots = new ClusterSnapshots(selector.cluster());
+        try (var _ = Platform.current().createPrivateFiles()) {
+            System.out.println(
+                    switch (action) {
+                        case LIST -> snapshots.list();
+                        case DELETE -> snapshots.delete(name);
+                        case SAVE -> snapshots.save(name, !withoutVolumes);
+                        case LOAD -> snapshots.load(name);
+                        case EXPORT ->
+                                snapshots.export(
+                                        Path.of(name),
+                                        this::readPassphrase,
+                                        images,
+                                        !withoutVolumes);
+                    });
         }
-        boolean usesStore = action == Action.SAVE || action == Action.LOAD;
-        System.out.println(
-                usesStore && !cluster.state().isStopped() ? inCluster(cluster) : onDisk(cluster));
         return 0;
     }
 
@@ -116,61 +115,8 @@ public final class SnapshotCommand implements Callable<Integer> {
     /** Returns null if the user has declined one. */
     @Nullable String readPassphrase() throws IOException {
         if (noPassphrase && passphrase.hasFile()) {
-            throw new UserException(
-                    "--no-passphrase and --passphrase-file are mutually exclusive");
+            throw new UserException("--no-passphrase and --passphrase-file are mutually exclusive");
         }
         return noPassphrase ? null : passphrase.read(true);
-    }
-
-    private String export(ClusterHandle cluster) throws IOException, InterruptedException {
-        var directory = cluster.directory();
-        if (EtcdOptions.endpoints(new ConfigFile(directory).read()) != null) {
-            throw new UserException(
-                    "this cluster uses an external etcd, which cannot be exported");
-        }
-        var exporter =
-                new SnapshotExporter(
-                        directory,
-                        readPassphrase(),
-                        images ? ImageCommand.runningEngine(cluster) : null);
-        if (cluster.state().isStopped()) {
-            try (var _ = DataDirectory.open(directory)) {
-                return exporter.export(Path.of(name), null, !withoutVolumes);
-            }
-        }
-        cluster.requireRunning();
-        try (var store = StoreClient.of(new StoreEndpointsFile(directory).read())) {
-            return exporter.export(Path.of(name), store, !withoutVolumes);
-        }
-    }
-
-    private String inCluster(ClusterHandle cluster) throws IOException {
-        if (cluster.requireRunning().role() == ClusterProcessRole.STORE) {
-            throw new UserException(
-                    "only the store is running: " + cluster.command("down") + " stops it");
-        }
-        return cluster.request(
-                action == Action.SAVE && withoutVolumes ? "save-objects" : action.toString(), name);
-    }
-
-    private String onDisk(ClusterHandle cluster) throws IOException, InterruptedException {
-        var directory = cluster.directory();
-        var snapshots = new StoreSnapshotRepository(directory);
-        try (var _ = Platform.current().createPrivateFiles()) {
-            return switch (action) {
-                case LIST -> snapshots.list();
-                case DELETE -> snapshots.delete(name);
-                case SAVE -> snapshots.save(name, null, !withoutVolumes, System.err::println);
-                case EXPORT -> export(cluster);
-                case LOAD -> load(directory, snapshots);
-            };
-        }
-    }
-
-    private String load(Path directory, StoreSnapshotRepository snapshots) throws IOException {
-        ControlPlaneConfig.requireSingleNode(directory, "cannot load a snapshot");
-        try (var _ = DataDirectory.open(directory)) {
-            return snapshots.load(name);
-        }
     }
 }

@@ -1,17 +1,13 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cli.options.CommandRunner;
 import dev.kaptan.cli.options.ConfigFlags;
-import dev.kaptan.helpers.UserException;
-import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.admin.StartRequest;
 import dev.kaptan.standalone.datadir.ClusterSetting;
-import dev.kaptan.standalone.platform.StopSignal;
-import dev.kaptan.standalone.supervisor.ClusterHandle;
-import dev.kaptan.standalone.supervisor.ClusterLauncher;
-import dev.kaptan.standalone.supervisor.ClusterProcessRole;
-import dev.kaptan.standalone.supervisor.ClusterStopper;
-import dev.kaptan.standalone.supervisor.SupervisorClient;
-import dev.kaptan.standalone.supervisor.install.Installation;
+import dev.kaptan.standalone.datadir.UserKubeconfig;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.standalone.run.LocalRegistry;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,12 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 
 /** The options of the commands that start a cluster's JVM. */
 final class StartOptions {
@@ -37,91 +29,42 @@ final class StartOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    ClusterHandle cluster() throws IOException {
-        return selector.cluster();
-    }
-
-    boolean isForeground() {
-        return foreground;
-    }
-
-    Map<ClusterSetting, String> settings() {
-        return ConfigFlags.specifiedFlags(spec);
-    }
-
-    StartSteps steps() throws IOException {
-        return new StartSteps(cluster(), settings());
+    StartRequest request() throws IOException {
+        var cluster = selector.cluster();
+        return new StartRequest(
+                cluster, ConfigFlags.of(spec, cluster.directory()), foreground, null);
     }
 
     /**
-     * Runs a start between its {@link StartSteps}. One in the foreground ends only with the
-     * cluster.
+     * After a start in the background: adds the context, loads the images and waits for the
+     * registry.
      */
-    int withSteps(Start start) throws IOException, InterruptedException {
-        var steps = steps();
-        steps.check();
-        if (foreground && ClusterConfig.DEFAULTS.with(settings()).isSet(ClusterSetting.IMAGE)) {
-            throw new UserException("--image cannot be combined with --foreground");
-        }
-        int code = start.run();
-        return code == 0 && !foreground ? steps.complete() : code;
-    }
-
-    /** Starts the cluster, and returns the exit code of the command. */
-    interface Start {
-        int run() throws IOException, InterruptedException;
-    }
-
-    /** Initializes the data directory, and returns its saved options with the flags applied. */
-    ClusterConfig config() throws IOException {
-        return ConfigFlags.resolve(
-                spec, cluster().directory(), EnumSet.allOf(ClusterSetting.class));
-    }
-
-    /** Returns the flags for the cluster's JVM, which validates and saves them. */
-    List<String> flags() throws IOException {
-        return flags(cluster(), settings());
-    }
-
-    static List<String> flags(ClusterHandle cluster, Map<ClusterSetting, String> settings) {
-        var flags = new ArrayList<String>();
-        settings.forEach((setting, value) -> flags.add(setting.flag() + "=" + value));
-        var name = cluster.name();
-        if (name != null && !name.equals(Installation.DEFAULT_CLUSTER)) {
-            flags.add("--name=" + name);
-        }
-        return flags;
-    }
-
-    /**
-     * Starts the cluster's JVM and returns the exit code of the command.
-     *
-     * @param nextSteps returns the hints to print after the cluster has started in the background
-     */
-    int start(ClusterProcessRole role, Function<SupervisorClient.Ready, String> nextSteps)
-            throws IOException, InterruptedException {
-        var launcher = new ClusterLauncher(cluster(), System.out);
-        if (foreground) {
-            return runInForeground(launcher, role);
-        }
-        System.out.println(nextSteps.apply(launcher.start(role, flags())));
-        return 0;
-    }
-
-    /** A signal stops the Pods too, as {@code down} does. */
-    private int runInForeground(ClusterLauncher launcher, ClusterProcessRole role)
-            throws IOException, InterruptedException {
-        var stop = new StopSignal();
-        stop.extendTimeout(ClusterStopper.TIMEOUT.plus(DownCommand.GRACE));
-        stop.installShutdownHook();
-        try {
-            int code = launcher.runInForeground(role, flags());
-            if (stop.await(Duration.ZERO)) {
-                DownCommand.stopPods(cluster());
-            }
+    int complete(StartRequest request, int code) throws IOException {
+        var cluster = request.cluster();
+        if (code != 0
+                || foreground
+                || NodeContainerEnvironment.hostCommand() != null
+                || cluster.isJoinedNode()) {
             return code;
-        } finally {
-            stop.markStopped();
         }
+        var config = request.flags().saved().with(request.flags().settings());
+        if (config.isSet(ClusterSetting.CONTEXT) && !NodeContainerEnvironment.isPresent()) {
+            UserKubeconfig.current().mergeIfMissing(cluster.layout());
+        }
+        if (config.isSet(ClusterSetting.IMAGE)) {
+            var load =
+                    new ArrayList<>(List.of("image", "load", "--data-dir=" + cluster.directory()));
+            load.addAll(config.list(ClusterSetting.IMAGE));
+            if (((CommandRunner) spec.root().userObject()).execute(load) != 0) {
+                return 1;
+            }
+        }
+        if (config.isSet(ClusterSetting.LOCAL_REGISTRY) && !cluster.isSimulated()) {
+            LocalRegistry.awaitReady(cluster.layout().kubeconfig());
+            System.out.println(
+                    "The local registry is at localhost:"
+                            + config.get(ClusterSetting.LOCAL_REGISTRY));
+        }
+        return 0;
     }
 }

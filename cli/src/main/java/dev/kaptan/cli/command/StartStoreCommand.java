@@ -1,6 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.admin.ClusterAccess;
+import dev.kaptan.standalone.run.StoreRunner;
 import dev.kaptan.standalone.supervisor.ClusterLauncher;
 import dev.kaptan.standalone.supervisor.ClusterProcessRole;
 
@@ -21,13 +23,14 @@ import java.util.concurrent.Callable;
         },
         footer = "  kaptan store",
         modelTransformer = StartStoreCommand.Flags.class)
+@ClusterAccess(ClusterAccess.Need.OWN_FILES)
 final class StartStoreCommand implements Callable<Integer> {
 
     /** Adds the flags for the settings that apply to the store. */
     static final class Flags implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec spec) {
-            return ConfigFlags.addFlags(spec, RunStoreCommand.SETTINGS);
+            return ConfigFlags.addFlags(spec, StoreRunner.SETTINGS);
         }
     }
 
@@ -35,12 +38,13 @@ final class StartStoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var cluster = options.cluster();
+        var request = options.request();
+        var cluster = request.cluster();
         if (cluster.state().isExiting()) {
             new ClusterLauncher(cluster, System.out).stateBeforeStart();
         }
         cluster.requireStopped();
-        return options.start(
+        return request.launch(
                 ClusterProcessRole.STORE, _ -> "Stop it with " + cluster.command("down") + ".");
     }
 }

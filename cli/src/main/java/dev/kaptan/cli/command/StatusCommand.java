@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
 import dev.kaptan.standalone.run.status.MemberTable;
 import dev.kaptan.standalone.run.status.OutputFormat;
@@ -33,6 +34,7 @@ import java.util.concurrent.Callable;
             "  kaptan status -o json",
             "  kaptan status --endpoints 127.0.0.1:2379"
         })
+@ClusterAccess(ClusterAccess.Need.DIAGNOSIS)
 final class StatusCommand implements Callable<Integer> {
 
     /**

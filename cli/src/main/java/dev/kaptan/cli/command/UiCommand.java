@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.run.UiLoginLinkFactory;
 
 import picocli.CommandLine.Command;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
             "The link works once, within 15 minutes."
         },
         footer = "  kaptan ui")
+@ClusterAccess(ClusterAccess.Need.OWN_FILES)
 public final class UiCommand implements Callable<Integer> {
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();

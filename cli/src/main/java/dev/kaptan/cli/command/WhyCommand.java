@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -39,6 +40,7 @@ import java.util.regex.Pattern;
             "  kaptan why ann delete deployment/web -n shop",
             "  kaptan why ann create -f pod.yaml"
         })
+@ClusterAccess(ClusterAccess.Need.OWN_FILES)
 public final class WhyCommand implements Callable<Integer> {
 
     /** The request body if no manifest is given. */
@@ -91,8 +93,7 @@ public final class WhyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (object.isEmpty() == (manifest == null)) {
-            throw new UserException(
-                    "specify one of RESOURCE, RESOURCE/NAME, /PATH or -f FILE");
+            throw new UserException("specify one of RESOURCE, RESOURCE/NAME, /PATH or -f FILE");
         }
         var cluster = selector.cluster();
         cluster.requireRunning();

@@ -34,8 +34,8 @@ public final class ClusterSelectionOptions {
     /**
      * Returns the selected cluster.
      *
-     * @throws UserException if both {@code --name} and {@code --data-dir} are given, the
-     *     name is invalid, or the data directory has a newer format
+     * @throws UserException if both {@code --name} and {@code --data-dir} are given, the name is
+     *     invalid, or the data directory has a newer format
      */
     public ClusterHandle cluster() throws IOException {
         return select(name, dataDirectory);

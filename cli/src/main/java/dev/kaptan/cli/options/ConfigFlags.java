@@ -1,16 +1,12 @@
 package dev.kaptan.cli.options;
 
-import dev.kaptan.standalone.config.NamedClusterInitializer;
-import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.config.ClusterFlags;
 import dev.kaptan.standalone.datadir.ClusterSetting;
-import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -18,10 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Adds a flag for each {@link ClusterSetting} to a command, and applies the specified flags to the
- * configuration of a data directory.
- */
+/** Adds a flag for each {@link ClusterSetting} to a command, and reads the specified ones. */
 public final class ConfigFlags implements IModelTransformer {
 
     private static final String NAME = "--name";
@@ -92,21 +85,9 @@ public final class ConfigFlags implements IModelTransformer {
         return flags;
     }
 
-    /**
-     * Initializes the data directory if needed, and returns its saved options with the command's
-     * flags applied. The caller saves the result once it is known to work.
-     *
-     * @param used the settings that the command uses; other flags are ignored
-     */
-    public static ClusterConfig resolve(
-            CommandSpec spec, Path dataDirectory, Set<ClusterSetting> used) throws IOException {
-        var flags = specifiedFlags(spec);
-        flags.keySet().retainAll(used);
-        DataDirectoryMarker.claim(dataDirectory);
-        String name = spec.findOption(NAME).getValue();
-        if (name != null) {
-            new NamedClusterInitializer(dataDirectory).prepare(name, flags);
-        }
-        return new ConfigFile(dataDirectory).read().with(flags);
+    /** Returns the flags of a parsed command line, for a data directory. */
+    public static ClusterFlags of(CommandSpec spec, Path dataDirectory) {
+        return new ClusterFlags(
+                dataDirectory, spec.findOption(NAME).getValue(), specifiedFlags(spec));
     }
 }

@@ -1,6 +1,5 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.command.RunClusterCommand;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.service.Cleanups;
@@ -12,8 +11,8 @@ import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.run.ClusterProcess;
+import dev.kaptan.standalone.run.status.StartupReport;
 import dev.kaptan.standalone.supervisor.ControlSocket;
-import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -151,10 +150,11 @@ public final class InProcessCluster implements TestCluster {
                         () -> {
                             try {
                                 process.run((pki, readiness) -> {
-                                    RunClusterCommand.announce(
-                                            options,
-                                            options.store(pki),
-                                            new SupervisorClient.Ready("ready", false));
+                                    new StartupReport()
+                                            .announce(
+                                                    options.dataDirectory(),
+                                                    options.store(pki),
+                                                    false);
                                     ready.complete(null);
                                 });
                             } catch (Exception | Error e) {

@@ -2,6 +2,8 @@ package dev.kaptan.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.standalone.admin.ClusterAccess;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,9 +53,28 @@ class KaptanCommandTest {
     }
 
     @Test
-    void everyForwardedCommandExists() {
-        assertThat(KaptanCommand.parser().getSubcommands().keySet())
-                .containsAll(ContainerCommandForwarder.FORWARDED);
+    void aCommandSaysWhatItNeedsOfItsClusterUnlessItNeedsOnlyCredentials() {
+        assertThat(
+                        KaptanCommand.parser().getSubcommands().values().stream()
+                                .map(CommandLine::getCommandSpec))
+                .filteredOn(each ->
+                        !each.usageMessage().hidden()
+                                && !each.userObject()
+                                        .getClass()
+                                        .isAnnotationPresent(ClusterAccess.class))
+                .extracting(CommandSpec::name)
+                .containsExactlyInAnyOrder(
+                        "completion",
+                        "env",
+                        "envtest",
+                        "explore",
+                        "help",
+                        "kubeconfig",
+                        "kubectl",
+                        "list",
+                        "login",
+                        "rehearse",
+                        "version");
     }
 
     @Test

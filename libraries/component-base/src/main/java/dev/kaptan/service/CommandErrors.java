@@ -15,8 +15,8 @@ public final class CommandErrors {
     private CommandErrors() {}
 
     /**
-     * Returns the message of a {@link UserException} or of a failure of the environment. For a
-     * bug, it says so, and saves the stack trace in a temporary file.
+     * Returns the message of a {@link UserException} or of a failure of the environment. For a bug,
+     * it says so, and saves the stack trace in a temporary file.
      */
     public static String describe(Throwable failure) {
         if (failure instanceof CompletionException && failure.getCause() != null) {
@@ -24,7 +24,8 @@ public final class CommandErrors {
         }
         if (isBug(failure)) {
             return "internal error (%s): this is a bug in Kaptan. Please report it%s"
-                    .formatted(failure.toString().lines().findFirst().orElse(""), saveTrace(failure));
+                    .formatted(
+                            failure.toString().lines().findFirst().orElse(""), saveTrace(failure));
         }
         return FileErrors.message(failure)
                 + (FileErrors.isDiskFull(failure) ? ": free space, and try again" : "");

@@ -26,8 +26,7 @@ final class ArgumentChecks {
 
     static void between(String field, long value, long min, long max) {
         if (value < min || value > max) {
-            throw new UserException(
-                    "%s must be %d to %d, is %d".formatted(field, min, max, value));
+            throw new UserException("%s must be %d to %d, is %d".formatted(field, min, max, value));
         }
     }
 

@@ -61,8 +61,9 @@ class OneMechanismTest {
     void aCommandReportsAMistakeAsOne() throws IOException {
         assertThat(
                         classesWith(
-                                "(?s)package dev\\.kaptan\\.(cli|standalone|observation|exploration|rehearsal)\\b"
-                                        + ".*new IllegalArgumentException"))
+                                "(?s)package"
+                                    + " dev\\.kaptan\\.(cli|standalone|observation|exploration|rehearsal)\\b.*new"
+                                    + " IllegalArgumentException"))
                 .as("use UserException; the other type is printed as a bug")
                 .isEmpty();
     }

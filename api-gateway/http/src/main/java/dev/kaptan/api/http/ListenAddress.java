@@ -15,8 +15,7 @@ public record ListenAddress(String host, int port) {
 
     public ListenAddress {
         if (host.isEmpty() || port < 0 || port > 65535) {
-            throw new UserException(
-                    "'" + host + ":" + port + "' is not of the form host:port");
+            throw new UserException("'" + host + ":" + port + "' is not of the form host:port");
         }
     }
 

@@ -85,8 +85,7 @@ public record Manifest(String source, ObjectNode object) {
     }
 
     /**
-     * @throws UserException if the API server rejects the object; the message names the
-     *     file
+     * @throws UserException if the API server rejects the object; the message names the file
      */
     public void create(UserClient user) {
         try {

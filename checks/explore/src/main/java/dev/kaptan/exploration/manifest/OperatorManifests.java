@@ -236,8 +236,7 @@ public record OperatorManifests(
     private static List<Manifest> only(String kinds, @Nullable String option, List<Manifest> all) {
         var found = all.stream().filter(each -> each.kind().matches(kinds)).toList();
         if (option != null && found.isEmpty() && !all.isEmpty()) {
-            throw new UserException(
-                    option + " has no " + kinds.replaceAll("\\(.*\\)", ""));
+            throw new UserException(option + " has no " + kinds.replaceAll("\\(.*\\)", ""));
         }
         return distinct(found.stream());
     }

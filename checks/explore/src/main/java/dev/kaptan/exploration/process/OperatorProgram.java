@@ -36,8 +36,7 @@ public record OperatorProgram(
     public OperatorProgram {
         command = List.copyOf(command);
         if (command.isEmpty()) {
-            throw new UserException(
-                    "the operator's command is missing; put it after --");
+            throw new UserException("the operator's command is missing; put it after --");
         }
         if (jobs < 1) {
             throw new UserException("--jobs must be at least 1");

@@ -71,8 +71,7 @@ public final class ProcessTestbeds implements Supplier<Testbed>, AutoCloseable {
      * @param clusters starts a cluster that advertises the given port
      * @param realNodes those of the clusters, which then exist one after the other; null if their
      *     nodes are simulated
-     * @throws UserException if the webhook port is in use, or a certificate would
-     *     replace a file
+     * @throws UserException if the webhook port is in use, or a certificate would replace a file
      */
     public ProcessTestbeds(
             OperatorProgram program,

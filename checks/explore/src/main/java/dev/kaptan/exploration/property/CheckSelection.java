@@ -45,16 +45,14 @@ public record CheckSelection(
      * Returns the properties that the user has selected by their IDs.
      *
      * @param only empty for all
-     * @throws UserException if an ID is unknown, or one of {@code only} cannot be
-     *     checked
+     * @throws UserException if an ID is unknown, or one of {@code only} cannot be checked
      */
     public static Set<Property> properties(
             List<String> only, List<String> skipped, boolean hasTest, boolean hasRoles) {
         var wanted = only.stream().map(Property::of).toList();
         for (var each : wanted) {
             if (each == Property.PERMISSIONS && !hasRoles) {
-                throw new UserException(
-                        "checking permissions needs the operator's roles (--rbac)");
+                throw new UserException("checking permissions needs the operator's roles (--rbac)");
             }
             if (hasTest && each.needsSamples()) {
                 throw new UserException(

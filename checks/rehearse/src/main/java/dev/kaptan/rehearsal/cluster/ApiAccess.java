@@ -74,8 +74,7 @@ final class ApiAccess {
                     return null;
                 }
                 if (attempt == ATTEMPTS) {
-                    throw new UserException(
-                            "cannot " + purpose + ": " + e.getMessage(), e);
+                    throw new UserException("cannot " + purpose + ": " + e.getMessage(), e);
                 }
             }
         }

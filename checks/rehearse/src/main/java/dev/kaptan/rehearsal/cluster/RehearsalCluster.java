@@ -75,8 +75,7 @@ public final class RehearsalCluster implements AutoCloseable {
      *
      * @param namespace that of objects without one
      * @param secrets receives every object
-     * @throws UserException if the snapshot is unusable, or an object of the setup is
-     *     refused
+     * @throws UserException if the snapshot is unusable, or an object of the setup is refused
      */
     public RehearsalCluster(
             KubernetesRelease release,

@@ -167,8 +167,7 @@ final class ArgoDeclarations {
         return sources.stream()
                 .filter(each -> path.startsWith("$" + Json.text(each, "ref") + "/"))
                 .findFirst()
-                .orElseThrow(
-                        () -> new UserException("no source has the ref of " + path));
+                .orElseThrow(() -> new UserException("no source has the ref of " + path));
     }
 
     /** Of several sources with the same object, the last one counts. */
@@ -256,8 +255,7 @@ final class ArgoDeclarations {
             if (Files.exists(file)) {
                 values.add("--values=" + file);
             } else if (!helm.path("ignoreMissingValueFiles").asBoolean(false)) {
-                throw new UserException(
-                        "the values file %s does not exist".formatted(name));
+                throw new UserException("the values file %s does not exist".formatted(name));
             }
         }
         values.add(

@@ -218,8 +218,8 @@ final class Repository {
                             && GitOpsKinds.of(ref) == null
                             && !ref.group().equals("kustomize.config.k8s.io")) {
                         names.add(ref.name());
-names.add(ref.group());
-ObjectFields.of(object)
+                        names.add(ref.group());
+                        ObjectFields.of(object)
                                 .forEach((path, value) -> {
                                     if (path.matches("(?i)spec\\..*(secretName|target\\.name)")) {
                                         names.add(value.replace("\"", ""));

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * What differs between two versions of a GitOps repository.
  *
  * @param leftOut lines that name the changed files that no release reads
- * @param provided the names of the objects that the new version has for its Pods, in any release, and of
- *     the API groups that it uses
+ * @param provided the names of the objects that the new version has for its Pods, in any release,
+ *     and of the API groups that it uses
  * @param secrets the values that releases take from Secrets, in either version
  */
 public record RepositoryChanges(

@@ -54,15 +54,16 @@ final class RiskRule {
                 .forEach((object, assumed) ->
                         warnings.add(
                                 warning(
-                                        object,
-                                        assumed.stream()
-                                                .map(each ->
-                                                        "Only the new version takes this for"
-                                                                + " granted: "
-                                                                + each)
-                                                .toList(),
-                                        "Check that your clusters have it, and then add it with"
-                                                + " --setup.").warningIf(!needsNewApi(object, upgrade))));
+                                                object,
+                                                assumed.stream()
+                                                        .map(each ->
+                                                                "Only the new version takes this"
+                                                                        + " for granted: "
+                                                                        + each)
+                                                        .toList(),
+                                                "Check that your clusters have it, and then add it"
+                                                        + " with --setup.")
+                                        .warningIf(!needsNewApi(object, upgrade))));
         return warnings;
     }
 

@@ -67,8 +67,7 @@ public final class Charts {
                     options);
         }
         if (!repository.matches("https?://.+")) {
-            throw new UserException(
-                    failure + ": only http, https and oci are supported");
+            throw new UserException(failure + ": only http, https and oci are supported");
         }
         return pullReference(
                 failure,
@@ -109,8 +108,7 @@ public final class Charts {
                                             "HELM_REPOSITORY_CACHE",
                                             Tools.INHERITED));
                     try (var files = Files.list(directory)) {
-                        return files.findFirst()
-                                .orElseThrow(() -> new UserException(failure));
+                        return files.findFirst().orElseThrow(() -> new UserException(failure));
                     }
                 });
     }
@@ -349,8 +347,7 @@ public final class Charts {
         } catch (MalformedBodyException mayQuoteASecret) {
             // It is reported below.
         }
-        throw new UserException(
-                "the values of %s are no YAML mapping".formatted(source));
+        throw new UserException("the values of %s are no YAML mapping".formatted(source));
     }
 
     /**

@@ -207,8 +207,7 @@ public final class Kustomizations {
     public static Set<Path> inputs(SourceTree tree, Path directory, JsonNode overlay)
             throws IOException {
         if (ObjectFields.at(overlay, "patches.path").anyMatch(JsonNode::isString)) {
-            throw new UserException(
-                    "a patch of a Kustomization or an Application must be inline");
+            throw new UserException("a patch of a Kustomization or an Application must be inline");
         }
         var found = inputs(tree, directory);
         for (var each : Json.strings(overlay.path("components"))) {

@@ -94,8 +94,7 @@ public final class ManifestDocuments {
                 && object.has("apiVersion")) {
             found.add(new Manifest(source, object));
         } else if (!document.isNull() && !(document.isObject() && document.isEmpty())) {
-            throw new UserException(
-                    source + ": expected an object with apiVersion and kind");
+            throw new UserException(source + ": expected an object with apiVersion and kind");
         }
     }
 

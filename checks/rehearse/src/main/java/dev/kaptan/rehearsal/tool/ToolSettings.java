@@ -39,12 +39,10 @@ public record ToolSettings(
         assignments = List.copyOf(assignments);
         options = List.copyOf(options);
         if (!namespace.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
-            throw new UserException(
-                    "'%s' is not the name of a namespace".formatted(namespace));
+            throw new UserException("'%s' is not the name of a namespace".formatted(namespace));
         }
         if (!release.matches("[a-z0-9][-a-z0-9.]*")) {
-            throw new UserException(
-                    "'%s' is not the name of a release".formatted(release));
+            throw new UserException("'%s' is not the name of a release".formatted(release));
         }
         for (var option : options) {
             if (REFUSED.matcher(option).matches()) {

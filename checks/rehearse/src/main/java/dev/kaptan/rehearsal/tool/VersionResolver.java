@@ -127,8 +127,7 @@ public final class VersionResolver {
                                 Map.of());
         var manifests = ManifestDocuments.read(applied, label);
         if (manifests.isEmpty()) {
-            throw new UserException(
-                    label + " is no chart or kustomization, and has no manifests");
+            throw new UserException(label + " is no chart or kustomization, and has no manifests");
         }
         return manifests.stream()
                         .anyMatch(each ->

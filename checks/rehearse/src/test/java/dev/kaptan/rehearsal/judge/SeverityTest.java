@@ -257,7 +257,8 @@ class SeverityTest extends WrittenHistory {
         "USER, other.example, never-ready Fan/a?",
         "CHART, example.com, never-ready Fan/a?"
     })
-    void aChartMustNotBeginToNeedAnotherProjectsApi(Provenance.Author author, String group, String expected) {
+    void aChartMustNotBeginToNeedAnotherProjectsApi(
+            Provenance.Author author, String group, String expected) {
         var fan = object(group + "/v1", "Fan", "a", "spec: {}");
         given(crdOf("lamps"));
         write(fan);

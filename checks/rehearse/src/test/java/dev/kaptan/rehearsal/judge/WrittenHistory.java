@@ -141,7 +141,7 @@ abstract class WrittenHistory {
                                 next,
                                 new ClusterState(objects.values(), Map.of()),
                                 assumptions,
-provenance,
+                                provenance,
                                 hasOperator))
                 .stream()
                 .map(each ->

@@ -64,8 +64,7 @@ public final class AdvanceableClock extends Clock implements DelayScheduler, Aut
      */
     public void advance(Duration by) {
         if (by.isNegative() || by.compareTo(MAX_DELAY) > 0) {
-            throw new UserException(
-                    "the clock advances by 0 to 1,000 years, not by " + by);
+            throw new UserException("the clock advances by 0 to 1,000 years, not by " + by);
         }
         lock.lock();
         try {

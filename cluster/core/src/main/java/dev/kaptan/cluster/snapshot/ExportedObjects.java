@@ -57,8 +57,7 @@ public record ExportedObjects(SnapshotManifest manifest, Map<String, byte[]> val
         }
         var passphrase = given == null ? System.getenv(ExportKey.VARIABLE) : given;
         if (passphrase == null) {
-            throw new UserException(
-                    "its Secrets are encrypted: set " + ExportKey.VARIABLE);
+            throw new UserException("its Secrets are encrypted: set " + ExportKey.VARIABLE);
         }
         return key.unlock(passphrase);
     }

@@ -143,8 +143,7 @@ public final class SnapshotFile {
             } else if (entry.type() != '0'
                     || entry.sparse()
                     || files.put(entry.name(), entry) != null) {
-                throw new UserException(
-                        "its " + entry.name() + " is not one regular file");
+                throw new UserException("its " + entry.name() + " is not one regular file");
             } else if (entry.name().equals(SnapshotManifest.FILE)) {
                 // It is the first entry, so a newer format is reported before its unknown entries.
                 try (var in = read(SnapshotManifest.FILE)) {

@@ -5,11 +5,16 @@ import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.EtcdOptions;
+import dev.kaptan.standalone.config.ListenPortChecker;
+import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.platform.DoctorReportPrinter;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
@@ -19,6 +24,8 @@ import dev.kaptan.standalone.platform.rootless.Uplink;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.AotCache;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The checks of {@code kaptan doctor}. */
@@ -217,5 +225,28 @@ public record DoctorChecks(
     private String variable(String name) {
         return environment.getOrDefault(
                 name, environment.getOrDefault(name.toLowerCase(Locale.ROOT), ""));
+    }
+
+    /** Checks the ports of a stopped cluster; null stands for the saved one. */
+    public void checkPorts(@Nullable Integer port, @Nullable Integer statePort) throws IOException {
+        var config = new ConfigFile(cluster.directory()).readIfMarked();
+        var options =
+                new ClusterOptions(
+                        cluster.directory(),
+                        Objects.requireNonNullElse(port, config.number(ClusterSetting.PORT)),
+                        Objects.requireNonNullElse(
+                                statePort, config.number(ClusterSetting.STATE_PORT)),
+                        config.number(ClusterSetting.STATE_MEMBERS),
+                        config.number(ClusterSetting.NODES),
+                        new NodeEngine.Simulated(),
+                        ServiceNetwork.DEFAULT,
+                        EtcdOptions.endpoints(config));
+        var problems = ListenPortChecker.problems(options);
+        problems.forEach(diagnosis::problem);
+        if (problems.isEmpty()) {
+            diagnosis.ok(
+                    "the ports that follow from --port %d and --state-port %d are free"
+                            .formatted(options.port(), options.statePort()));
+        }
     }
 }

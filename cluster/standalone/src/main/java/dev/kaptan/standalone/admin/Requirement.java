@@ -4,10 +4,14 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.ClusterFeatures;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.run.status.ClusterReadiness.NodeReport;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -25,7 +29,7 @@ public enum Requirement {
         this.gap = gap;
     }
 
-    static Requirement parse(String text) {
+    public static Requirement parse(String text) {
         return Stream.of(values())
                 .filter(each -> each.key.equals(text))
                 .findFirst()
@@ -35,9 +39,20 @@ public enum Requirement {
     }
 
     /**
-     * @throws StartupException for the first node that does not enforce it
+     * Checks the nodes of a running cluster.
+     *
+     * @throws StartupException for the first node that does not enforce a requirement
      */
-    void check(ClusterConfig config, List<NodeReport> nodes) {
+    public static void checkAll(List<Requirement> requirements, ClusterHandle cluster)
+            throws IOException {
+        var saved = new ConfigFile(cluster.directory()).readIfMarked();
+        try (var client = ApiClientFactory.client(cluster.layout().kubeconfig())) {
+            var nodes = ClusterReadiness.of(client.nodes().list().getItems()).nodes();
+            requirements.forEach(each -> each.check(saved, nodes));
+        }
+    }
+
+    private void check(ClusterConfig config, List<NodeReport> nodes) {
         if (this == NETWORK_POLICY
                 && ClusterFeatures.disabledIn(config).contains(BuiltInComponent.CNI.key())) {
             throw new UserException(

@@ -63,8 +63,7 @@ public record ClusterNetworkSelector(
     /**
      * Returns the cluster's IP families.
      *
-     * @throws UserException if an existing cluster has others, or the other options rule
-     *     them out
+     * @throws UserException if an existing cluster has others, or the other options rule them out
      */
     ClusterIpFamily family() {
         var requested = config.get(ClusterSetting.IP_FAMILY);

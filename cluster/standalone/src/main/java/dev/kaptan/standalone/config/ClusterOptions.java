@@ -72,8 +72,7 @@ public record ClusterOptions(
         requirePort("--port", port);
         requirePort("--state-port", statePort);
         if (stateMembers != 1 && stateMembers != 3 && stateMembers != 5) {
-            throw new UserException(
-                    "--state-members must be 1, 3 or 5, not " + stateMembers);
+            throw new UserException("--state-members must be 1, 3 or 5, not " + stateMembers);
         }
         if (nodes < 1 || nodes > maxNodes(engine, advertiseAddress)) {
             throw new UserException(
@@ -95,8 +94,7 @@ public record ClusterOptions(
             requireOneMember(controlPlane, port, stateMembers, nodes);
         }
         if (nodes > 1 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
-            throw new UserException(
-                    "a host of kaptan init runs exactly one node: omit --nodes");
+            throw new UserException("a host of kaptan init runs exactly one node: omit --nodes");
         }
         if (features.config().isSet(ClusterSetting.NODE_NAMES)
                 && ClusterMetadata.read(dataDirectory).nodeName() != null) {
@@ -192,8 +190,7 @@ public record ClusterOptions(
 
     private static void requirePort(String option, int port) {
         if (port < 1 || port > 65535) {
-            throw new UserException(
-                    option + " must be between 1 and 65535, not " + port);
+            throw new UserException(option + " must be between 1 and 65535, not " + port);
         }
     }
 

@@ -249,8 +249,7 @@ public enum ClusterSetting {
 
     private void require(String value, String pattern, String expected) {
         if (!value.matches(pattern)) {
-            throw new UserException(
-                    "%s must be %s, not '%s'".formatted(flag(), expected, value));
+            throw new UserException("%s must be %s, not '%s'".formatted(flag(), expected, value));
         }
     }
 

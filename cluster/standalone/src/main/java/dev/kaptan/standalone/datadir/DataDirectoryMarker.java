@@ -26,8 +26,8 @@ public final class DataDirectoryMarker {
      * Ensures that the directory is a Kaptan data directory and private to its owner. A missing or
      * empty directory is initialized.
      *
-     * @throws UserException if it contains unrelated files or has another format; it is
-     *     then not modified
+     * @throws UserException if it contains unrelated files or has another format; it is then not
+     *     modified
      * @throws IOException if it is not writable
      */
     public static void claim(Path directory) throws IOException {

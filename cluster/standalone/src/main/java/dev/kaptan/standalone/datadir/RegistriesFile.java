@@ -138,8 +138,7 @@ public record RegistriesFile(Path dataDirectory) {
         if (fields.get(key) instanceof String text) {
             return text;
         }
-        throw new UserException(
-                key + " must be set to a string; put a number in quotes");
+        throw new UserException(key + " must be set to a string; put a number in quotes");
     }
 
     private static Map<String, Object> fields(

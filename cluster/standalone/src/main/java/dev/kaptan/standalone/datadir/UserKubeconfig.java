@@ -2,6 +2,7 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
@@ -203,8 +204,7 @@ public record UserKubeconfig(Path file) {
             SECTIONS.forEach(section -> entries(config, section).forEach(UserKubeconfig::name));
             return config;
         } catch (YAMLException | ClassCastException e) {
-            throw new UserException(
-                    file + " is not a valid kubeconfig, so it was not changed", e);
+            throw new UserException(file + " is not a valid kubeconfig, so it was not changed", e);
         }
     }
 
@@ -224,4 +224,21 @@ public record UserKubeconfig(Path file) {
                 ? value
                 : null;
     }
+
+    /** Returns the kubeconfig that kubectl uses in this process's environment. */
+    public static UserKubeconfig current() {
+        return find(System.getenv("KUBECONFIG"), UserDirectories.home());
+    }
+
+    /** Like {@link #merge}, and tells the user. */
+public void mergeAndReport(DataDirectoryLayout cluster) throws IOException {
+System.out.printf("Added the context %s to %s and selected it.%n", merge(cluster), file());
+}
+
+/** Merges unless that has been done: a further start must not undo the user's choice of a context. */
+public void mergeIfMissing(DataDirectoryLayout cluster) throws IOException {
+if (!isCurrentFor(cluster)) {
+mergeAndReport(cluster);
+}
+}
 }

@@ -6,6 +6,7 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,8 +108,7 @@ public final class ClusterImages implements AutoCloseable {
         var name = entry.names().getFirst();
         switch (entry.state()) {
             case IN_USE ->
-                    throw new UserException(
-                            "a container uses " + name + ": delete its Pod first");
+                    throw new UserException("a container uses " + name + ": delete its Pod first");
             case BUILT_IN -> throw new UserException(name + " is built in");
             case UNUSED, KEPT -> runtime.removeImage(entry.image().id());
         }
@@ -117,5 +117,30 @@ public final class ClusterImages implements AutoCloseable {
     @Override
     public void close() {
         runtime.close();
+    }
+
+    /**
+     * Returns the cluster's container engine.
+     *
+     * @throws UserException if it is simulated or stopped
+     */
+    public static NodeEngine runningEngine(ClusterHandle cluster) throws IOException {
+        if (!cluster.isJoinedNode()) {
+            cluster.require(cluster.layout().kubeconfig());
+        }
+        if (cluster.isSimulated()) {
+            throw new UserException(
+                    "the containers of this cluster are simulated: they need no images");
+        }
+        var engine = EngineSelector.forRemoval(cluster.directory(), null);
+        if (!engine.mayBeRunning()) {
+            throw new UserException(
+                    engine instanceof NodeEngine.Docker docker
+                            ? "the Docker engine at " + docker.host() + " is not running"
+                            : "the cluster's engine is not running: "
+                                    + cluster.command(cluster.isJoinedNode() ? "join" : "up")
+                                    + " starts it");
+        }
+        return engine;
     }
 }

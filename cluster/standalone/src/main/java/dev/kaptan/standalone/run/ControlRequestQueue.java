@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.run;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.supervisor.ControlServer;
@@ -96,10 +97,16 @@ final class ControlRequestQueue implements AutoCloseable {
                         progress,
                         new CompletableFuture<>());
         queue.add(request);
+        while (request.action().equals("sync")
+                && !Deadline.in(Duration.ofSeconds(1))
+                        .await(Duration.ofMillis(10), request.response()::isDone)) {
+            progress.accept("Waiting until Kaptan has saved or loaded a snapshot.");
+        }
         try {
             return List.of(request.response().get());
         } catch (ExecutionException e) {
-            throw new IOException(CommandErrors.describe(Objects.requireNonNullElse(e.getCause(), e)), e);
+            throw new IOException(
+                    CommandErrors.describe(Objects.requireNonNullElse(e.getCause(), e)), e);
         }
     }
 

@@ -4,11 +4,14 @@ import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.ports.PortPublisher;
+import dev.kaptan.standalone.run.status.StartupReport;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,7 +19,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import tools.jackson.databind.node.StringNode;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +29,11 @@ import java.util.stream.Stream;
  * nodes pull through one engine on the first node's network, so they find it on localhost.
  */
 public record LocalRegistry(ClusterOptions options) {
-    public static final String NAMESPACE = "kube-system";
-    public static final String NAME = "local-registry";
-    public static final String IMAGE = "registry:2";
+    private static final String NAMESPACE = "kube-system";
+    private static final String NAME = "local-registry";
+    private static final String IMAGE = "registry:2";
+
+    private static final long REGISTRY_TIMEOUT_SECONDS = 180;
 
     private static final String OWNER_LABEL = "kaptan.dev/local-registry";
     private static final String MANIFESTS =
@@ -62,8 +69,8 @@ public record LocalRegistry(ClusterOptions options) {
                 hostFromContainerRuntime: "localhost:%4$s"
             """;
 
-    /** Creates or removes the registry. Returns a line for the user if something is wrong. */
-    public String sync(KubernetesClient admin) {
+    /** Creates or removes the registry. */
+    public void sync(KubernetesClient admin, StartupReport report) {
         var config = options.features().config();
         var port = config.get(ClusterSetting.LOCAL_REGISTRY);
         try {
@@ -73,14 +80,19 @@ public record LocalRegistry(ClusterOptions options) {
                 manifests(port).forEach(each -> each.apply(admin, NAMESPACE, "kaptan"));
             }
         } catch (KubernetesClientException | ManifestException e) {
-            return "%scannot update the local registry: %s%n"
-                    .formatted(port == null ? "  Warning: " : "kaptan: ", FailureMessage.of(e));
+            var problem = "cannot update the local registry: " + FailureMessage.of(e);
+            if (port == null) {
+                report.warn(problem);
+            } else {
+                report.reject(problem);
+            }
         }
-        return config.isSet(ClusterSetting.REGISTRY_MIRROR)
-                        && options.engine() instanceof NodeEngine.Docker
-                ? "  Warning: Docker pulls the images, without --registry-mirror: use --engine container or embedded%n"
-                        .formatted()
-                : "";
+        if (config.isSet(ClusterSetting.REGISTRY_MIRROR)
+                && options.engine() instanceof NodeEngine.Docker) {
+            report.warn(
+                    "Docker pulls the images, without --registry-mirror: use --engine container or"
+                            + " embedded");
+        }
     }
 
     private static void remove(KubernetesClient admin) {
@@ -111,5 +123,21 @@ public record LocalRegistry(ClusterOptions options) {
                         PortPublisher.isNeeded() ? "0.0.0.0" : ClusterOptions.LOOPBACK,
                         port,
                         StringNode.valueOf(storage.toString())));
+    }
+
+    /** Waits until the registry of a running cluster accepts images. */
+    public static void awaitReady(Path kubeconfig) {
+        try (var client = ApiClientFactory.client(kubeconfig)) {
+            client.apps()
+                    .deployments()
+                    .inNamespace(NAMESPACE)
+                    .withName(NAME)
+                    .waitUntilReady(REGISTRY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (KubernetesClientException e) {
+            throw new UserException(
+                    "the local registry is not ready: it needs the image %s; see kubectl -n %s describe pods"
+                            .formatted(IMAGE, NAMESPACE),
+                    e);
+        }
     }
 }

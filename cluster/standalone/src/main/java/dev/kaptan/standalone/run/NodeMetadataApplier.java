@@ -5,6 +5,7 @@ import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.join.NodeRoles;
+import dev.kaptan.standalone.run.status.StartupReport;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -30,9 +31,8 @@ public record NodeMetadataApplier(ClusterOptions options) {
     private static final String TAINTS = "kaptan.dev/configured-taints";
     private static final int ATTEMPTS = 5;
 
-    /** Returns a line for each Node that rejects the change. */
-    public String apply(KubernetesClient admin) {
-        var problems = new StringBuilder();
+    /** Reports each Node that rejects the change. */
+    public void apply(KubernetesClient admin, StartupReport report) {
         var names = options.nodeNames();
         var config = options.features().config();
         for (var node : admin.nodes().list().getItems()) {
@@ -43,18 +43,17 @@ public record NodeMetadataApplier(ClusterOptions options) {
                     update(admin, node, config, index == 0);
                 }
             } catch (KubernetesClientException e) {
-                boolean asked =
-                        config.isSet(ClusterSetting.NODE_LABEL)
-                                || config.isSet(ClusterSetting.NODE_TAINT);
-                problems.append(
-                        "%scannot set the labels and taints of %s: %s%n"
-                                .formatted(
-                                        asked ? "kaptan: " : "  Warning: ",
-                                        name,
-                                        FailureMessage.of(e)));
+                var problem =
+                        "cannot set the labels and taints of %s: %s"
+                                .formatted(name, FailureMessage.of(e));
+                if (config.isSet(ClusterSetting.NODE_LABEL)
+                        || config.isSet(ClusterSetting.NODE_TAINT)) {
+                    report.reject(problem);
+                } else {
+                    report.warn(problem);
+                }
             }
         }
-        return problems.toString();
     }
 
     private static void update(
@@ -82,14 +81,15 @@ public record NodeMetadataApplier(ClusterOptions options) {
         var name = node.getMetadata().getName();
         var labels = config.list(ClusterSetting.NODE_LABEL, name);
         var current = changed.getMetadata().getLabels();
-        current.keySet().removeAll(ClusterConfig.pairs(replace(changed, LABELS, labels)).keySet());
+        current.keySet()
+                .removeAll(ClusterConfig.pairs(replace(changed, LABELS, "=", labels)).keySet());
         current.putAll(ClusterConfig.pairs(labels));
         if (first) {
             current.putIfAbsent(NodeRoles.CONTROL_PLANE, "");
         }
         var wanted = config.list(ClusterSetting.NODE_TAINT, name);
         var taints = new ArrayList<>(changed.getSpec().getTaints());
-        for (var text : replace(changed, TAINTS, wanted)) {
+        for (var text : replace(changed, TAINTS, ":", wanted)) {
             taints.removeIf(each -> !wanted.contains(text) && hasKeyAndEffect(each, text));
         }
         for (var text : wanted) {
@@ -102,15 +102,16 @@ public record NodeMetadataApplier(ClusterOptions options) {
         return changed;
     }
 
-    /** Records items in an annotation, and returns its earlier ones. */
-    private static List<String> replace(Node node, String annotation, List<String> items) {
+    /** Records items in an annotation, and returns its earlier ones that have their separator. */
+    private static List<String> replace(
+            Node node, String annotation, String separator, List<String> items) {
         var annotations = node.getMetadata().getAnnotations();
         var before =
                 items.isEmpty()
                         ? annotations.remove(annotation)
                         : annotations.put(annotation, String.join(",", items));
         return Stream.of(Objects.requireNonNullElse(before, "").split(","))
-                .filter(each -> each.contains(annotation.equals(LABELS) ? "=" : ":"))
+                .filter(each -> each.contains(separator))
                 .toList();
     }
 

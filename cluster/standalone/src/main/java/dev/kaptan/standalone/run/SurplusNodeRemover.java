@@ -6,6 +6,7 @@ import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.run.status.StartupReport;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,9 +44,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
         return options.withNodes(options.nodes() + nodes.size());
     }
 
-    /**
-     * Drains the nodes. Returns a message for the user if they cannot be drained and must be kept.
-     */
+    /** Drains the nodes. Returns the reason if they cannot be drained and must be kept. */
     public Optional<String> drain(KubernetesClient client) throws InterruptedException {
         return new NodeDrainer(
                         client,
@@ -54,8 +53,7 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
                         this::findUserData)
                 .drain(nodes)
                 .map(reason ->
-                        "kaptan: cannot remove %s: %s%n"
-                                .formatted(NodeDrainer.describe(nodes), reason));
+                        "cannot remove %s: %s".formatted(NodeDrainer.describe(nodes), reason));
     }
 
     private Optional<String> findUserData() {
@@ -90,10 +88,10 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
         }
     }
 
-    /** Deletes the Node objects and the credentials, and returns the output for the user. */
-    public String finish(KubernetesClient client) throws IOException {
+    /** Deletes the Node objects and the credentials. */
+    public void finish(KubernetesClient client, StartupReport report) throws IOException {
         if (nodes.isEmpty()) {
-            return "";
+            return;
         }
         try {
             var layout = new DataDirectoryLayout(options.dataDirectory());
@@ -105,9 +103,9 @@ public record SurplusNodeRemover(ClusterOptions options, List<String> nodes) {
             for (var node : nodes.reversed()) {
                 layout.deleteCredentials(node);
             }
-            return "  drained and removed: %s%n".formatted(NodeDrainer.describe(nodes));
+            report.add("  drained and removed: %s%n".formatted(NodeDrainer.describe(nodes)));
         } catch (KubernetesClientException e) {
-            return "kaptan: cannot delete a drained node yet: %s%n".formatted(FailureMessage.of(e));
+            report.reject("cannot delete a drained node yet: " + FailureMessage.of(e));
         }
     }
 }

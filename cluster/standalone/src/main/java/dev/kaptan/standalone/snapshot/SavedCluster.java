@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.config.ServiceNetwork;
@@ -17,6 +18,7 @@ import dev.kaptan.state.mvcc.KeyValue;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.SnapshotReader;
 
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -39,6 +41,11 @@ public record SavedCluster(
         @Nullable SnapshotManifest manifest,
         @Nullable SnapshotFile archive,
         @Nullable Path directory) {
+    /** The flag with which a user accepts that a copy shares volumes with the original. */
+    public static final String SHARE_FLAG = "--share-volumes";
+
+    public static final String PASSPHRASE_FLAG = "--passphrase-file";
+
     /**
      * Reads an archive, the {@code state} of a snapshot, or a backup of a store alone.
      *
@@ -90,9 +97,24 @@ public record SavedCluster(
         return manifest != null && manifest.exported();
     }
 
-    /** Returns whether it has Secrets that {@link #unlock} must decrypt. */
-    public boolean needsPassphrase() {
-        return manifest != null && manifest.key() != null;
+    /** Decrypts its Secrets if they need it, and returns the passphrase; otherwise null. */
+    public @Nullable String unlock(IOSupplier<String> source) throws IOException {
+        if (manifest == null || manifest.key() == null) {
+            return null;
+        }
+        var passphrase = source.get();
+        unlock(passphrase);
+        return passphrase;
+    }
+
+    /** Refuses a copy in a data directory that would write into volumes of the original. */
+    public void requireOwnVolumes(Path dataDirectory) throws IOException {
+        var shared = externalVolumes(dataDirectory);
+        if (!shared.isEmpty()) {
+            throw new UserException(
+                    "the copy would write into volumes of the original cluster, because only standard and emptyDir volumes are copied: %s. Add %s to accept that"
+                            .formatted(shared, SHARE_FLAG));
+        }
     }
 
     /** Decrypts the Secrets of an export, in memory. */

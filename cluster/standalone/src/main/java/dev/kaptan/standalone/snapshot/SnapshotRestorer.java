@@ -148,8 +148,7 @@ public record SnapshotRestorer(Path dataDirectory) {
     /**
      * Checks that a saved cluster's nodes can run in this existing one.
      *
-     * @throws UserException if they have other names, so that their volumes would be
-     *     unreachable
+     * @throws UserException if they have other names, so that their volumes would be unreachable
      */
     public void requireSameNodes(SnapshotManifest saved) throws IOException {
         var own = new SnapshotWriter(dataDirectory).describe();

@@ -164,8 +164,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      * Checks that a snapshot can be loaded, so that the cluster is not stopped needlessly.
      *
      * @throws IOException if the snapshot is corrupt
-     * @throws UserException if it does not exist, or the process has too little memory
-     *     for it
+     * @throws UserException if it does not exist, or the process has too little memory for it
      */
     public void verify(String name) throws IOException {
         var state = state(name);

@@ -41,8 +41,8 @@ public final class EncryptionKeyPublisher {
      * Applies a change to this node's configuration on all nodes. New keys are first added for
      * reading, so no node writes with a key that another node lacks.
      *
-     * @throws UserException if this node has an older copy, or a node does not save the
-     *     change in time
+     * @throws UserException if this node has an older copy, or a node does not save the change in
+     *     time
      */
     public void change(UnaryOperator<String> change) throws IOException, InterruptedException {
         var before = new EncryptionKeyFile(keys.layout().encryptionConfig()).text();

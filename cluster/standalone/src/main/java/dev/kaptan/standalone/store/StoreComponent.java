@@ -302,12 +302,14 @@ public final class StoreComponent implements Component {
                 throw e;
             }
             // Without a cause, because only the root cause's message is shown.
-            throw new StartupException(e.getMessage()
+            throw new StartupException(
+                    e.getMessage()
                             + (options.controlPlane() == null
                                     ? "; run kaptan restore FILE --force or kaptan snapshot load"
                                             + " NAME"
                                     : "; if the other control plane nodes are healthy, run"
-                                            + " kaptan reset and join them again"), null);
+                                            + " kaptan reset and join them again"),
+                    null);
         }
     }
 }

@@ -2,7 +2,9 @@ package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.ShellQuoting;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.service.CpuQuota;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.BootService;
@@ -18,8 +20,9 @@ import java.io.PrintStream;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -66,8 +69,7 @@ public record ClusterHandle(Installation installation, Path directory) {
      */
     public void requireNotJoined(String reason) {
         if (isJoinedNode()) {
-            throw new UserException(
-                    "this host is a node of another cluster, which " + reason);
+            throw new UserException("this host is a node of another cluster, which " + reason);
         }
     }
 
@@ -158,8 +160,7 @@ public record ClusterHandle(Installation installation, Path directory) {
     public void requireNotPaused() {
         // Check the pause marker file first: it is much cheaper than querying the state.
         if (new PauseMarker(layout()).exists() && state().phase() == ClusterState.Phase.PAUSED) {
-            throw new UserException(
-                    "Kaptan is paused: " + command("resume") + " resumes it");
+            throw new UserException("Kaptan is paused: " + command("resume") + " resumes it");
         }
     }
 
@@ -175,8 +176,7 @@ public record ClusterHandle(Installation installation, Path directory) {
             throw notRunning();
         }
         if (state.phase() != ClusterState.Phase.RUNNING) {
-            throw new UserException(
-                    "Kaptan is still starting: " + command("up") + " waits for it");
+            throw new UserException("Kaptan is still starting: " + command("up") + " waits for it");
         }
         return state;
     }
@@ -194,8 +194,7 @@ public record ClusterHandle(Installation installation, Path directory) {
     }
 
     UserException notRunning() {
-        return new UserException(
-                "Kaptan is not running: " + command("up") + " starts it");
+        return new UserException("Kaptan is not running: " + command("up") + " starts it");
     }
 
     /**
@@ -220,26 +219,31 @@ public record ClusterHandle(Installation installation, Path directory) {
 
     /**
      * Waits until the cluster has completed the requests of other commands, also of killed ones.
-     * Like those, it has no timeout, because volumes have any size.
+     * Volumes have any size, so it gives up only on a cluster that has fallen silent. The caller's
+     * next request then fails, as it does if the cluster has exited.
      *
-     * @param out is told the reason if that takes more than a second
+     * @param out is told the reason, if the cluster gives one
      */
-    public void awaitRequests(PrintStream out) {
-        var notice =
-                new CompletableFuture<String>()
-                        .completeOnTimeout(
-                                "Waiting until Kaptan has saved or loaded a snapshot.",
-                                1,
-                                TimeUnit.SECONDS);
-        notice.thenAccept(out::println);
-        try {
-            request("sync");
-        } catch (IOException | IllegalArgumentException unanswered) {
-            // The cluster has exited, or runs an earlier release. The caller's next request shows
-            // which.
-        } finally {
-            notice.cancel(false);
-        }
+    public void awaitRequests(PrintStream out) throws InterruptedException {
+        var reports = new AtomicInteger();
+        var socket = new ControlSocket(layout().clusterSocket());
+        var call =
+                new FutureTask<>(() ->
+                        socket.call(
+                                reason -> {
+                                    if (reports.getAndIncrement() == 0) {
+                                        out.println(reason);
+                                    }
+                                },
+                                "sync"));
+        Thread.ofPlatform().daemon().start(call);
+        int seen;
+        do {
+            seen = reports.get();
+        } while (!Deadline.in(CpuQuota.stretch(Duration.ofSeconds(30)))
+                        .await(Duration.ofMillis(10), call::isDone)
+                && reports.get() > seen);
+        call.cancel(true);
     }
 
     /** Returns the service that starts this cluster at boot. */

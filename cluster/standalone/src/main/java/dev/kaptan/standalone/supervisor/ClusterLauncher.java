@@ -9,7 +9,6 @@ import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.platform.InterruptNotice;
-import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 import dev.kaptan.standalone.supervisor.install.CommandLineBuilder;
 import dev.kaptan.standalone.supervisor.install.StartupCache;
@@ -148,12 +147,11 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
                     output(),
                     "see %s and %s".formatted(cluster.layout().output(), cluster.layout().log()));
         }
-        ready.message().lines().filter(line -> !line.startsWith(ERROR)).forEach(out::println);
-        var error = firstError(ready.message());
-        if (error.isPresent()) {
-            throw error.get().startsWith(ClusterReadiness.NOT_READY)
-                    ? new StartupException(error.get(), null)
-                    : new UserException(error.get());
+        ready.message().lines().forEach(out::println);
+        if (!ready.error().isEmpty()) {
+            throw ready.rejected()
+                    ? new UserException(ready.error())
+                    : new StartupException(ready.error(), null);
         }
         return ready;
     }
@@ -178,8 +176,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     }
 
     private static UserException failure(String output, String hint) {
-        return new UserException(
-                firstError(output).orElse("the cluster did not start: " + hint));
+        return new UserException(firstError(output).orElse("the cluster did not start: " + hint));
     }
 
     private void step(String step) {

@@ -24,8 +24,10 @@ public record SupervisorClient(DataDirectoryLayout layout) {
      *
      * @param message for the user
      * @param servicesWork whether this host can reach the addresses of Services
+     * @param error why the start fails although the cluster runs; empty if it does not
+     * @param rejected whether the error is about an option that could not be applied
      */
-    public record Ready(String message, boolean servicesWork) {}
+    public record Ready(String message, boolean servicesWork, String error, boolean rejected) {}
 
     /** Returns the status, or null if no supervisor is running. */
     public @Nullable Status status() {
@@ -43,9 +45,15 @@ public record SupervisorClient(DataDirectoryLayout layout) {
     /** Waits for the cluster to be ready. Returns null if the supervisor exits first. */
     public @Nullable Ready awaitReady(Consumer<String> progress) {
         var fields = call(progress, "await");
-        return fields == null
-                ? null
-                : new Ready(fields.getFirst(), Boolean.parseBoolean(fields.get(1)));
+        if (fields == null) {
+            return null;
+        }
+        boolean hasError = fields.size() > 3; // an earlier version does not send it
+        return new Ready(
+                fields.getFirst(),
+                Boolean.parseBoolean(fields.get(1)),
+                hasError ? fields.get(2) : "",
+                hasError && Boolean.parseBoolean(fields.get(3)));
     }
 
     /** Requests a stop and does not wait for it. Returns false if no supervisor responds. */
@@ -59,7 +67,13 @@ public record SupervisorClient(DataDirectoryLayout layout) {
     }
 
     public void reportReady(Ready ready) {
-        call(_ -> {}, "ready", ready.message(), Boolean.toString(ready.servicesWork()));
+        call(
+                _ -> {},
+                "ready",
+                ready.message(),
+                Boolean.toString(ready.servicesWork()),
+                ready.error(),
+                Boolean.toString(ready.rejected()));
     }
 
     /**

@@ -36,7 +36,8 @@ class SupervisorTest {
                     Duration.ofMillis(1),
                     Duration.ofMillis(4),
                     Duration.ofHours(1));
-    private static final SupervisorClient.Ready READY = new SupervisorClient.Ready("up\n", true);
+    private static final SupervisorClient.Ready READY =
+            new SupervisorClient.Ready("up\n", true, "an error", true);
 
     @TempDir Path directory;
 

@@ -37,8 +37,7 @@ public final class CaBundleSslContexts {
             }
             return found;
         } catch (GeneralSecurityException e) {
-            throw new UserException(
-                    "the certificates cannot be read: " + e.getMessage(), e);
+            throw new UserException("the certificates cannot be read: " + e.getMessage(), e);
         }
     }
 }

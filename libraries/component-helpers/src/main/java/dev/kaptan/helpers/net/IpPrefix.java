@@ -118,15 +118,13 @@ public record IpPrefix(IpAddress address, int prefix) {
             throw new UserException("prefix must be 8 to 30, is " + prefix);
         }
         if (!first.masked(prefix).equals(first)) {
-            throw new UserException(
-                    "%s/%d must not have host bits set".formatted(first, prefix));
+            throw new UserException("%s/%d must not have host bits set".formatted(first, prefix));
         }
         return new IpPrefix(first, prefix);
     }
 
     private static UserException parseError(String text, String detail) {
-        return new UserException(
-                "netip.ParsePrefix(" + GoStrings.quote(text) + "): " + detail);
+        return new UserException("netip.ParsePrefix(" + GoStrings.quote(text) + "): " + detail);
     }
 
     public boolean contains(IpAddress other) {

@@ -169,8 +169,7 @@ public record AgentProperties(
 
     private static void require(String property, boolean met, String what) {
         if (!met) {
-            throw new UserException(
-                    "set kaptan.agent.%s to %s".formatted(property, what));
+            throw new UserException("set kaptan.agent.%s to %s".formatted(property, what));
         }
     }
 

@@ -43,12 +43,10 @@ public record DockerSettings(
             throw new UserException("callTimeout must be positive, is " + callTimeout);
         }
         if (concurrentCalls < 1) {
-            throw new UserException(
-                    "concurrentCalls must be positive, is " + concurrentCalls);
+            throw new UserException("concurrentCalls must be positive, is " + concurrentCalls);
         }
         if (concurrentStarts < 1) {
-            throw new UserException(
-                    "concurrentStarts must be positive, is " + concurrentStarts);
+            throw new UserException("concurrentStarts must be positive, is " + concurrentStarts);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.snapshot.SavedCluster;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.Installation;
 
@@ -327,6 +328,15 @@ public final class ContainerCluster implements AutoCloseable {
         var path = "%s/%d.file".formatted(staging, stagedFiles++);
         hostPaths.put(path, file.toString());
         return path;
+    }
+
+    /** Hands over a passphrase, and returns the argument that names it. */
+    public String stagePassphrase(String passphrase) throws IOException, InterruptedException {
+        var staged = stage(Path.of("passphrase"));
+        upload(
+                new ByteArrayInputStream((passphrase + "\n").getBytes(StandardCharsets.UTF_8)),
+                staged);
+        return SavedCluster.PASSPHRASE_FLAG + "=" + staged;
     }
 
     /** Writes a file that {@link #stage} has named. */

@@ -140,7 +140,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
      * @param start the cluster's start time; status stored by an earlier run is ignored
      * @throws StartupException if the API server is not ready within the timeout
      */
-    public static ClusterReadiness await(KubernetesClient client, ClusterOptions options, Instant start)
+    public static ClusterReadiness await(
+            KubernetesClient client, ClusterOptions options, Instant start)
             throws InterruptedException {
         var system = ManagementFactory.getOperatingSystemMXBean();
         var loadTime = new StoreTopology(options.dataDirectory()).loadTime();
@@ -424,6 +425,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         return nodes.stream().allMatch(node -> node.ready() && node.warning().isEmpty());
     }
 
+    /** Returns lines about the API and the nodes, without the {@link #failure} of this host. */
     public String describe(ClusterOptions options) {
         var head = "Kaptan is up: the API is at %s, %s.%n".formatted(options.server(), count());
         if (options.engine() instanceof NodeEngine.Simulated) {
@@ -437,12 +439,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                             .formatted();
         }
         var local = options.nodeNames();
-        // The command that started the cluster fails with a line that has this prefix.
-        var error = failure(local).map("kaptan: %s%n"::formatted).orElse("");
         return nodes.stream()
                 .filter(node -> node.ready() || !local.contains(node.name()))
                 .map(node ->
                         node.ready() ? node.warningLine() : "  %s%n".formatted(node.notReady()))
-                .collect(Collectors.joining("", head, error));
+                .collect(Collectors.joining("", head, ""));
     }
 }

@@ -64,8 +64,8 @@ public record KubernetesRelease(int minor, Set<FeatureGate> switchedGates) {
     /**
      * Returns this release with a feature gate on or off.
      *
-     * @throws UserException to enable a gate that no supported release enables, because
-     *     such a feature is not implemented
+     * @throws UserException to enable a gate that no supported release enables, because such a
+     *     feature is not implemented
      */
     public KubernetesRelease with(FeatureGate gate, boolean enabled) {
         if (enables(gate) == enabled) {

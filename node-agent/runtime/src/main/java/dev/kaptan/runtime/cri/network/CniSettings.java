@@ -45,8 +45,7 @@ public sealed interface CniSettings {
             requireNonNull(addressDirectory, "addressDirectory");
             requireNonNull(clusterCidr, "clusterCidr");
             if (!bridge.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,14}")) {
-                throw new UserException(
-                        "bridge must be the name of an interface, is " + bridge);
+                throw new UserException("bridge must be the name of an interface, is " + bridge);
             }
         }
     }

@@ -84,8 +84,8 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     /**
      * Reads a configuration file.
      *
-     * @throws UserException if it is unreadable or invalid; the message names the file
-     *     and the field
+     * @throws UserException if it is unreadable or invalid; the message names the file and the
+     *     field
      */
     public static ReloadingEncryptionConfig read(
             Path file, KmsKeyFactory plugins, ReloadListener reloadListener) {

@@ -1,4 +1,4 @@
-package dev.kaptan.cli.command;
+package dev.kaptan.standalone.admin;
 
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
@@ -15,6 +15,7 @@ import dev.kaptan.standalone.snapshot.SavedCluster;
 import dev.kaptan.standalone.snapshot.SnapshotRestorer;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -30,13 +31,17 @@ import java.util.UUID;
  *
  * @param passphrase null if it has none
  */
-record CloneSource(
+public record CloneSource(
         Path file, SavedCluster saved, SnapshotManifest manifest, @Nullable String passphrase) {
-    /** Makes all checks, and changes nothing. */
-    static CloneSource read(
+    /**
+     * Makes all checks, and changes nothing.
+     *
+     * @param passphrase is asked only if the file has one
+     */
+    public static CloneSource read(
             Path file,
-            PassphraseOptions passphrase,
-            SharedVolumeOptions sharing,
+            IOSupplier<String> passphrase,
+            boolean shareVolumes,
             ClusterHandle cluster,
             Map<ClusterSetting, String> flags)
             throws IOException {
@@ -49,9 +54,9 @@ record CloneSource(
                         .with(flags);
         requireCompatible(manifest, config);
         var saved = SavedCluster.read(archive);
-        var source = new CloneSource(file, saved, manifest, passphrase.unlock(saved));
-        if (!ClusterMetadata.SIMULATED.equals(config.get(ClusterSetting.ENGINE))) {
-            sharing.check(saved, cluster.directory());
+        var source = new CloneSource(file, saved, manifest, saved.unlock(passphrase));
+        if (!shareVolumes && !ClusterMetadata.SIMULATED.equals(config.get(ClusterSetting.ENGINE))) {
+            saved.requireOwnVolumes(cluster.directory());
         }
         return source;
     }
@@ -117,10 +122,10 @@ record CloneSource(
             container.upload(content, staged);
         }
         return passphrase == null
-                ? List.of("--from=" + staged, SharedVolumeOptions.FLAG)
+                ? List.of("--from=" + staged, SavedCluster.SHARE_FLAG)
                 : List.of(
                         "--from=" + staged,
-                        SharedVolumeOptions.FLAG,
-                        PassphraseOptions.forward(passphrase, container));
+                        SavedCluster.SHARE_FLAG,
+                        container.stagePassphrase(passphrase));
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.snapshot.BackupArchive;
+import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -13,89 +14,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Runs a command in the container of its cluster, if the cluster has one. The files that it names
- * are copied in or out.
- */
-record ContainerCommandForwarder(Invocation invocation) {
-
-    /** The other commands work on the host's copy of the credentials, or on no cluster. */
-    static final Set<String> FORWARDED =
-            Set.of(
-                    "audit",
-                    "backup",
-                    "certificates",
-                    "check",
-                    "doctor",
-                    "down",
-                    "engine",
-                    "image",
-                    "logs",
-                    "pause",
-                    "restore",
-                    "resume",
-                    "secrets",
-                    "snapshot",
-                    "status",
-                    "store",
-                    "ui",
-                    "why");
-
-    private static final Map<String, String> UNSUPPORTED =
-            Map.of(
-                    "autostart", "it starts with the Docker engine until you stop it",
-                    "init", "it cannot have other hosts",
-                    "join", "it cannot have other hosts",
-                    "migrate-state", "it cannot use an external etcd",
-                    "token", "it cannot have other hosts");
+/** Runs a command in the container of its cluster. The files that it names are copied in or out. */
+record ContainerInvocation(Invocation invocation) {
 
     private static final List<String> SELECTORS = List.of("--name", "--data-dir");
 
-    /** Returns the exit code, or nothing if the command must run on this host. */
-    OptionalInt forward() throws IOException, InterruptedException {
-        var command = invocation.command();
-        if ((!FORWARDED.contains(command) && !UNSUPPORTED.containsKey(command))
-                || !invocation.usesCluster()) {
-            return OptionalInt.empty();
-        }
-        var cluster = invocation.cluster();
-        var engine = cluster.outerEngine();
-        if (engine == null) {
-            return OptionalInt.empty();
-        }
-        if (UNSUPPORTED.containsKey(command)) {
-            throw new UserException(
-                    "%s does not apply to a cluster in a container: %s"
-                            .formatted(command, UNSUPPORTED.get(command)));
-        }
-        try (var container = new ContainerCluster(cluster, engine)) {
-            return OptionalInt.of(
-                    command.equals("down")
-                            ? container.down(
-                                    invocation
-                                            .parsed()
-                                            .subcommand()
-                                            .hasMatchedOption(DownCommand.KEEP_PODS))
-                            : run(command, container));
-        }
-    }
+    int run(ContainerCluster container) throws IOException, InterruptedException {
 
-    private int run(String command, ContainerCluster container)
-            throws IOException, InterruptedException {
-        container.requireContainer();
         var parsed = invocation.parsed();
-        var arguments = withoutSelectors(invocation.arguments());
+        var arguments = Invocation.without(SELECTORS, invocation.arguments());
         var export =
                 invocation.instance() instanceof SnapshotCommand snapshot && snapshot.isExport()
                         ? snapshot
                         : null;
         var output =
-                command.equals("backup")
+                invocation.instance() instanceof BackupCommand
                         ? parsed.subcommand().matchedPositional(0)
                         : export == null ? null : parsed.subcommand().matchedPositional(1);
         if (output != null) {
@@ -104,7 +39,7 @@ record ContainerCommandForwarder(Invocation invocation) {
             var staged = stage(container, output, lastValue(output), arguments);
             var passphrase = export == null ? null : export.readPassphrase();
             if (passphrase != null) {
-                replacePassphraseFile(arguments, PassphraseOptions.forward(passphrase, container));
+                replacePassphraseFile(arguments, container.stagePassphrase(passphrase));
             }
             int code = container.run(arguments);
             if (code == 0) {
@@ -138,11 +73,11 @@ record ContainerCommandForwarder(Invocation invocation) {
     }
 
     private static void replacePassphraseFile(List<String> arguments, String replacement) {
-        int at = arguments.indexOf(PassphraseOptions.FLAG);
+        int at = arguments.indexOf(SavedCluster.PASSPHRASE_FLAG);
         if (at >= 0) {
             arguments.subList(at, at + 2).clear();
         }
-        arguments.removeIf(each -> each.startsWith(PassphraseOptions.FLAG + "="));
+        arguments.removeIf(each -> each.startsWith(SavedCluster.PASSPHRASE_FLAG + "="));
         arguments.add(replacement);
     }
 
@@ -177,9 +112,5 @@ record ContainerCommandForwarder(Invocation invocation) {
             }
         }
         throw new UserException("give the file " + name + " as an argument of its own");
-    }
-
-    static List<String> withoutSelectors(List<String> arguments) {
-        return Invocation.without(SELECTORS, arguments);
     }
 }

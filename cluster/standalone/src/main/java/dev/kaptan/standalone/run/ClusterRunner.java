@@ -1,30 +1,32 @@
-package dev.kaptan.cli.command;
+package dev.kaptan.standalone.run;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.network.route.PodNetworkMode;
+import dev.kaptan.standalone.config.ClusterFlags;
 import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.EtcdOptions;
 import dev.kaptan.standalone.config.manifests.ManifestReconciler;
 import dev.kaptan.standalone.config.manifests.ManifestsOptionHandler;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DiskReserve;
+import dev.kaptan.standalone.engine.EngineNotices;
+import dev.kaptan.standalone.join.ControlPlaneJoinData;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.ports.PortPublisher;
-import dev.kaptan.standalone.run.ClusterProcess;
-import dev.kaptan.standalone.run.LocalRegistry;
-import dev.kaptan.standalone.run.NodeMetadataApplier;
-import dev.kaptan.standalone.run.PodNetworkModePublisher;
-import dev.kaptan.standalone.run.SurplusNodeRemover;
-import dev.kaptan.standalone.run.UiLoginLinkFactory;
 import dev.kaptan.standalone.run.status.ClusterReadiness;
+import dev.kaptan.standalone.run.status.StartupReport;
 import dev.kaptan.standalone.run.status.StatusQuery;
 import dev.kaptan.standalone.run.status.StatusReport;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
-import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.install.Installation;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -35,7 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /** Runs a cluster. When it first becomes ready, saves its options and notifies the supervisor. */
-final class ClusterRunner implements AutoCloseable {
+public final class ClusterRunner implements AutoCloseable {
 
     private final ClusterConfig config;
     private final ConfigFile configFile;
@@ -46,7 +48,7 @@ final class ClusterRunner implements AutoCloseable {
     private @Nullable PortPublisher publisher;
     private boolean announced;
 
-    ClusterRunner(Path dataDirectory, ClusterConfig config, @Nullable PodNetworkMode mode)
+    private ClusterRunner(Path dataDirectory, ClusterConfig config, @Nullable PodNetworkMode mode)
             throws IOException {
         var directory = dataDirectory.toAbsolutePath().normalize();
         this.config = config;
@@ -59,15 +61,44 @@ final class ClusterRunner implements AutoCloseable {
     }
 
     /** Blocks until the process is signalled to stop. */
-    void run(SurplusNodeRemover removal) throws IOException, InterruptedException {
+    public static void run(ClusterFlags flags) throws IOException, InterruptedException {
+        var dataDirectory = flags.directory();
+        if (ControlPlaneJoinData.isPartiallySaved(dataDirectory)) {
+            throw new UserException(
+                    "joining the control plane was interrupted: run kaptan join again, or"
+                            + " kaptan reset");
+        }
+        ManifestsOptionHandler.requireDirectory(flags.get(ClusterSetting.MANIFESTS));
+        new DiskReserve(dataDirectory).requireSpaceToStart();
+        var existing = new ExistingClusterCheck(new DataDirectoryLayout(dataDirectory));
+        existing.requireKeysAndMetadata();
+        var resolver = new ClusterOptionsResolver(flags);
+        var config = resolver.config();
+        if (EtcdOptions.endpoints(config) == null) {
+            existing.requireStore();
+        }
+        var layout = new DataDirectoryLayout(dataDirectory);
+        layout.recordNodeNames(layout.nodeNamesAtStart(config.nodeNames()));
+        var mode = resolver.podNetwork(config);
+        var removal = SurplusNodeRemover.of(resolver.options(config));
+        try (var start = new ClusterRunner(dataDirectory, config, mode)) {
+            start.serve(removal);
+        }
+    }
+
+    private void serve(SurplusNodeRemover removal) throws IOException, InterruptedException {
         if (removal.nodes().isEmpty() || drain(removal)) {
             removal.removeFromHost();
             var options = removal.options();
             process = newProcess(options);
             process.run((pki, readiness) -> {
                 try (var admin = openAdminClient()) {
-                    var removed = announced ? "" : removal.finish(admin);
-                    onReady(options, pki, admin, readiness.without(removal.nodes()), removed);
+                    onReady(
+                            options,
+                            pki,
+                            admin,
+                            readiness.without(removal.nodes()),
+                            report -> removal.finish(admin, report));
                 }
             });
         }
@@ -94,7 +125,12 @@ final class ClusterRunner implements AutoCloseable {
             try (var admin = openAdminClient()) {
                 var rejection = announced ? Optional.of("") : removal.drain(admin);
                 if (rejection.isPresent()) {
-                    onReady(removal.optionsBeforeRemoval(), pki, admin, readiness, rejection.get());
+                    onReady(
+                            removal.optionsBeforeRemoval(),
+                            pki,
+                            admin,
+                            readiness,
+                            report -> report.reject(rejection.get()));
                 } else {
                     configFile.write(config);
                     drained.set(true);
@@ -114,11 +150,15 @@ final class ClusterRunner implements AutoCloseable {
             ClusterPki pki,
             KubernetesClient admin,
             ClusterReadiness readiness,
-            String note)
+            IOConsumer<StartupReport> atFirstStart)
             throws IOException, InterruptedException {
-        var configured =
-                new NodeMetadataApplier(options).apply(admin)
-                        + new LocalRegistry(options).sync(admin);
+        var report = new StartupReport();
+        readiness.failure(options.nodeNames()).ifPresent(report::fail);
+        if (!announced) {
+            atFirstStart.accept(report);
+        }
+        new NodeMetadataApplier(options).apply(admin, report);
+        new LocalRegistry(options).sync(admin, report);
         if (reconciler != null) {
             reconciler.start();
         }
@@ -126,26 +166,22 @@ final class ClusterRunner implements AutoCloseable {
         if (!announced) {
             announced = true;
             configFile.write(config.with(ClusterSetting.NODES, options.nodes()));
-            var summary =
+            var all =
                     options.advertiseAddress() == null
-                            ? readiness.describe(options)
-                            : readiness.withOtherHosts(admin).describe(options);
-            RunClusterCommand.announce(
-                    options,
+                            ? readiness
+                            : readiness.withOtherHosts(admin);
+            report.prepend(
+                    all.describe(options)
+                            + PodNetworkModePublisher.publish(admin, mode)
+                            + EngineNotices.notice(options.dataDirectory())
+                            + warnings(options)
+                            + manifests.describe()
+                            + UiLoginLinkFactory.describe(admin));
+            ClusterReadiness.keyFailure(admin).ifPresent(report::fail);
+            report.announce(
+                    options.dataDirectory(),
                     options.store(pki),
-                    new SupervisorClient.Ready(
-                            summary
-                                    + PodNetworkModePublisher.publish(admin, mode)
-                                    + EngineCommand.notice(options.dataDirectory())
-                                    + warnings(options)
-                                    + manifests.describe()
-                                    + UiLoginLinkFactory.describe(admin)
-                                    + note
-                                    + configured
-                                    + ClusterReadiness.keyFailure(admin)
-                                            .map("kaptan: %s%n"::formatted)
-                                            .orElse(""),
-                            Platform.current().isContainerHost() && readiness.servicesWork()));
+                    Platform.current().isContainerHost() && readiness.servicesWork());
         }
     }
 
