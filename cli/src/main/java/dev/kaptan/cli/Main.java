@@ -1,7 +1,7 @@
 package dev.kaptan.cli;
 
 import dev.kaptan.cli.command.KaptanCommand;
-import dev.kaptan.cli.command.KubectlCommand;
+import dev.kaptan.cli.command.use.KubectlCommand;
 import dev.kaptan.service.CommandErrors;
 import dev.kaptan.service.JvmDnsCacheSettings;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.command.troubleshoot.StatusCommand;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.DurableFiles;

@@ -1,5 +1,9 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.command.save.BackupCommand;
+import dev.kaptan.cli.command.save.SnapshotCommand;
+import dev.kaptan.cli.command.troubleshoot.LogsCommand;
+import dev.kaptan.cli.command.use.ImageCommand;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.engine.ImageLoader;

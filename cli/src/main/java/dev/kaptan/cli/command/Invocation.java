@@ -1,6 +1,9 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.clusterfile.ClusterFile;
+import dev.kaptan.cli.command.run.UpCommand;
+import dev.kaptan.cli.command.use.ImageCommand;
+import dev.kaptan.cli.options.ClusterFileOption;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.standalone.admin.ClusterAccess;

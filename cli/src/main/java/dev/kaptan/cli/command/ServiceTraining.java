@@ -1,6 +1,10 @@
 package dev.kaptan.cli.command;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
+import java.time.Clock;
 
 import dev.kaptan.agent.AgentApplication;
+import dev.kaptan.cli.command.hidden.PkiCommand;
 import dev.kaptan.controller.ControllerApplication;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.scheduler.SchedulerApplication;
@@ -79,14 +83,7 @@ public final class ServiceTraining {
     }
 
     private static void run(Path directory, @Nullable String entrypoint) throws Exception {
-        var pki = new PkiCommand();
-        pki.out = directory;
-        pki.server = SERVER;
-        pki.internalServer = SERVER;
-        pki.hosts = List.of("127.0.0.1");
-        pki.serviceAddress = "10.96.0.1";
-        pki.nodes = List.of("node-1");
-        pki.call();
+        new ClusterPki(directory, Clock.systemUTC()).ensure(new CertificateSubjects(SERVER, SERVER, List.of("127.0.0.1"), "10.96.0.1", List.of(new CertificateSubjects.Node("node-1", List.of()))));
         var admin = directory.resolve("kubeconfig");
         Starter starter =
                 entrypoint == null

@@ -1,4 +1,4 @@
-/** One picocli class per command of {@code kaptan}. */
+/** The root command of {@code kaptan}. Each group of its help has a package below. */
 @NullMarked
 package dev.kaptan.cli.command;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.cli.command.BackupCommand;
-import dev.kaptan.cli.command.SecretsCommand;
+import dev.kaptan.cli.command.hosts.SecretsCommand;
+import dev.kaptan.cli.command.save.BackupCommand;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.store.BackupEncryptionKeys;

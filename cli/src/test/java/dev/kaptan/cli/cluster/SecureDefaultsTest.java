@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.check.CisBenchmarkFinding;
 import dev.kaptan.cli.check.SecurityReport;
-import dev.kaptan.cli.command.CheckCommand;
+import dev.kaptan.cli.command.troubleshoot.CheckCommand;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.kaptan.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cli.command.RunClusterCommand;
+import dev.kaptan.cli.command.hidden.RunClusterCommand;
 import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.cli.command.RestoreCommand;
-import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cli.command.save.RestoreCommand;
+import dev.kaptan.cli.command.save.SnapshotCommand;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.config.StoreTopology;

@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.cli.command.BackupCommand;
-import dev.kaptan.cli.command.RestoreCommand;
-import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cli.command.save.BackupCommand;
+import dev.kaptan.cli.command.save.RestoreCommand;
+import dev.kaptan.cli.command.save.SnapshotCommand;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;

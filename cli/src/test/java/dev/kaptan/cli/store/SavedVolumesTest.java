@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.cli.command.RestoreCommand;
-import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cli.command.save.RestoreCommand;
+import dev.kaptan.cli.command.save.SnapshotCommand;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;

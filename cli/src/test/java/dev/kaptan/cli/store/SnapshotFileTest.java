@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.cli.command.RestoreCommand;
+import dev.kaptan.cli.command.save.RestoreCommand;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;

@@ -18,7 +18,7 @@ class CommandWithoutSpringTest {
     /** The agent's Spring Boot service and single sign-on, which the executable leaves out. */
     private static final List<String> ONLY_ON_A_JVM =
             List.of(
-                    "dev.kaptan.cli.command.RunAgentServiceCommand",
+                    "dev.kaptan.cli.command.hidden.RunAgentServiceCommand",
                     "dev.kaptan.gateway.login.LoginServlet");
 
     /** The parts of Spring that work without an application context. */

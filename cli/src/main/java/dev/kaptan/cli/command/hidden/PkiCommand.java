@@ -1,0 +1,111 @@
+package dev.kaptan.cli.command.hidden;
+
+import dev.kaptan.client.connect.NameValidatingClient;
+import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.pki.ComponentKeyDistributor;
+import dev.kaptan.standalone.pki.PkiSecretStore;
+
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** Creates certificates and kubeconfigs for a cluster of separate processes. */
+@Command(
+        name = "pki",
+        hidden = true,
+        description = "Generate certificates and kubeconfigs in a directory.")
+public final class PkiCommand implements Callable<Integer> {
+
+    @Option(names = "--out", required = true, description = "Directory to write to")
+    Path out = Path.of("");
+
+    @Option(
+            names = "--server",
+            required = true,
+            description = "API server URL for the admin kubeconfig")
+    String server = "";
+
+    @Option(
+            names = "--internal-server",
+            required = true,
+            description = "API server URL for the services' kubeconfigs")
+    String internalServer = "";
+
+    @Option(
+            names = "--host",
+            required = true,
+            split = ",",
+            description = "Hostnames and IP addresses of the servers")
+    List<String> hosts = List.of();
+
+    @Option(names = "--service-address", defaultValue = "10.96.0.1")
+    String serviceAddress = "";
+
+    @Option(names = "--node", split = ",", description = "Names of the nodes")
+    List<String> nodes = List.of();
+
+    @Option(
+            names = "--keys",
+            description =
+                    "Directory in which to create one subdirectory per service, with the files that"
+                            + " it reads")
+    @Nullable Path keys;
+
+    @Option(
+            names = "--secrets",
+            description =
+                    "Store everything in Secrets of the cluster that runs this Pod, with this name"
+                            + " prefix: NAME-pki, and NAME-SERVICE-keys for each service")
+    @Nullable String secrets;
+
+    @Option(
+            names = "--signer",
+            description = "Also write the keys of a controller that signs certificates of nodes")
+    boolean signer;
+
+    @Override
+    public Integer call() throws IOException {
+        var agents =
+                nodes.stream().map(name -> new CertificateSubjects.Node(name, List.of())).toList();
+        var subjects =
+                new CertificateSubjects(server, internalServer, hosts, serviceAddress, agents);
+        if (secrets == null) {
+            generate(subjects);
+            return 0;
+        }
+        if (keys == null) {
+            throw new UserException("--secrets requires --keys");
+        }
+        try (var client =
+                NameValidatingClient.of(
+                        new KubernetesClientBuilder()
+                                .withKubernetesSerialization(ModelSerialization.SHARED)
+                                .build())) {
+            var stored = new PkiSecretStore(client, secrets);
+            stored.restore(out);
+            generate(subjects);
+            stored.save(out, keys);
+        }
+        return 0;
+    }
+
+    private void generate(CertificateSubjects subjects) throws IOException {
+        var pki = new ClusterPki(out, Clock.systemUTC());
+        pki.ensure(subjects);
+        if (keys != null) {
+            new ComponentKeyDistributor(pki).distribute(keys, nodes, signer);
+        }
+    }
+}

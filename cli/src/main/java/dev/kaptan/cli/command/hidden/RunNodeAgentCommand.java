@@ -1,0 +1,29 @@
+package dev.kaptan.cli.command.hidden;
+
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.run.JoinedNodeRunner;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** Runs the node agent of a host that has joined a cluster. */
+@Command(name = "node", hidden = true, modelTransformer = ConfigFlags.class)
+public final class RunNodeAgentCommand implements Callable<Integer> {
+
+    @Option(names = "--data-dir", required = true)
+    private Path dataDirectory = Path.of("");
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        new JoinedNodeRunner().run(ConfigFlags.of(spec, dataDirectory));
+        return 0;
+    }
+}
