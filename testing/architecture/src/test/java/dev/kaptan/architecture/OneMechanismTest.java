@@ -24,6 +24,7 @@ class OneMechanismTest {
                     """
                     knows the syntax of PEM; PemBlock;    -----BEGIN|"BEGIN [A-Z ]*(KEY|CERT)
                     creates TLS contexts;    TlsContexts; SSLContext\\.getInstance
+                    compares fields;         ObjectFields; keySet\\(\\)\\.stream\\(\\)\\)[\\s.\\w()]*filter\\(\\w+ ->\\s*!Objects\\.equals
                     """)
     void oneClassDoesIt(String task, String owner, String sign) throws IOException {
         assertThat(classesWith(sign)).as("use %s, which %s", owner, task).containsExactly(owner);

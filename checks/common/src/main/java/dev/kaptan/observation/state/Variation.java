@@ -1,6 +1,7 @@
 package dev.kaptan.observation.state;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.observation.timeline.TextDiff;
 
 import org.jspecify.annotations.Nullable;
@@ -113,11 +114,7 @@ public final class Variation {
     }
 
     private List<Difference.Field> compareFields(ObjectState expected, ObjectState actual) {
-        return Stream.concat(expected.fields().keySet().stream(), actual.fields().keySet().stream())
-                .filter(path ->
-                        !Objects.equals(expected.fields().get(path), actual.fields().get(path)))
-                .distinct()
-                .sorted()
+        return ObjectFields.differing(expected.fields(), actual.fields()).stream()
                 .filter(path -> !expected.ignores(path) && !actual.ignores(path))
                 .map(path ->
                         masked(

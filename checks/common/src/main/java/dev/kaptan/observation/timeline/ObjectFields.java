@@ -8,10 +8,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Flattens an object to its scalar values, for diffs. */
@@ -109,4 +112,11 @@ public final class ObjectFields {
         }
         return nodes.filter(each -> !each.isMissingNode());
     }
+
+    /** Returns the paths that have different values in two flattened objects, or are in only one. */
+public static SortedSet<String> differing(Map<String, String> one, Map<String, String> other) {
+return Stream.concat(one.keySet().stream(), other.keySet().stream())
+.filter(path -> !Objects.equals(one.get(path), other.get(path)))
+.collect(Collectors.toCollection(TreeSet::new));
+}
 }

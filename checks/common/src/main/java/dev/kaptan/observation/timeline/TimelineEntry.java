@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** One thing that happened in a cluster. */
 public sealed interface TimelineEntry {
@@ -161,8 +160,7 @@ public sealed interface TimelineEntry {
                                 ? Map.<String, String>of()
                                 : ObjectFields.of(Json.parseObject(before));
                 var now = ObjectFields.of(Json.parseObject(after));
-                Stream.concat(old.keySet().stream(), now.keySet().stream())
-                        .filter(path -> !Objects.equals(old.get(path), now.get(path)))
+                ObjectFields.differing(old, now)
                         .forEach(path ->
                                 changes.put(path, new FieldChange(old.get(path), now.get(path))));
             }

@@ -10,9 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * A field with two values, which are JSON, or null where it is absent.
@@ -28,10 +26,7 @@ record FieldDelta(
         var old = ObjectFields.of(one);
         var next = ObjectFields.of(other);
         boolean secret = Json.text(one, "kind").equals("Secret");
-        return Stream.concat(old.keySet().stream(), next.keySet().stream())
-                .distinct()
-                .sorted()
-                .filter(path -> !Objects.equals(old.get(path), next.get(path)))
+        return ObjectFields.differing(old, next).stream()
                 .map(path ->
                         new FieldDelta(
                                 path,

@@ -28,9 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -186,7 +184,7 @@ public final class ChartProbe {
             Map<String, String> before,
             Map<String, String> after) {
         boolean reshaped =
-                !differing(before, after).stream()
+                !ObjectFields.differing(before, after).stream()
                         .allMatch(each ->
                                 before.containsKey(each)
                                         && after.containsKey(each)
@@ -281,7 +279,7 @@ public final class ChartProbe {
     private record Rendering(Map<String, String> fields, Set<String> random) {
 
         Set<String> differingIn(Map<String, String> other) {
-            var paths = differing(fields, other);
+            var paths = ObjectFields.differing(fields, other);
             paths.removeAll(random);
             return paths;
         }
@@ -293,7 +291,7 @@ public final class ChartProbe {
         var other = render(chart);
         return one == null || other == null
                 ? null
-                : new Rendering(fields(one), differing(fields(one), fields(other)));
+                : new Rendering(fields(one), ObjectFields.differing(fields(one), fields(other)));
     }
 
     private Version.Chart changed(Version.Chart chart, List<String> path, JsonNode value)
@@ -344,11 +342,5 @@ public final class ChartProbe {
                                                 each.kind() + "/" + each.name() + " " + path,
                                                 value)));
         return fields;
-    }
-
-    private static Set<String> differing(Map<String, String> one, Map<String, String> other) {
-        return Stream.concat(one.keySet().stream(), other.keySet().stream())
-                .filter(each -> !Objects.equals(one.get(each), other.get(each)))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }
