@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -97,21 +98,21 @@ class ByDesignTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"imagePullPolicy, Noted", "image, Failed"})
-    void aContainerMayKeepTheDefaultPullPolicyOfItsEarlierTag(String field, String outcome) {
+    @CsvSource({"true, Noted", "false, Failed"})
+    void aContainerMayKeepItsPullPolicyOnlyIfItsTagHasChanged(boolean retagged, String outcome) {
+        var policies = new HashMap<Integer, Integer>();
         var checker =
-                new SeededRuns(
-                                run -> {
-                                    if (!run.has("Pod", "a")) {
-                                        run.put(
-                                                "Pod",
-                                                "a",
-                                                "{spec: {containers: [{name: a, %s: v%d}]}}"
-                                                        .formatted(field, run.size()));
-                                    }
-                                })
+                new SeededRuns(run ->
+                        run.put(
+                                "Pod",
+                                "a",
+                                "{spec: {containers: [{name: a, image: 'app:%d', imagePullPolicy: p%d}]}}"
+                                        .formatted(
+                                                retagged ? run.size() : 0,
+                                                policies.computeIfAbsent(
+                                                        run.number, any -> run.size()))))
                         .checker("level-triggered");
 
-        assertThat(SeededRuns.explore(checker).getFirst().outcome().toString()).startsWith(outcome);
-    }
+assertThat(SeededRuns.explore(checker).getFirst().outcome().getClass().getSimpleName()).isEqualTo(outcome);
+}
 }
