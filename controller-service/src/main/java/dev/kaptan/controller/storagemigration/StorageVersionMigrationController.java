@@ -9,6 +9,7 @@ import dev.kaptan.controller.dynamic.ApiResource;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ManagerContext;
+import dev.kaptan.helpers.ApiStatus;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -117,7 +118,7 @@ public final class StorageVersionMigrationController implements ControlLoop {
             try {
                 client.mergePatch(resource.path(key.namespace(), key.name()), "{}");
             } catch (KubernetesClientException rejection) {
-                if (isTransient(rejection.getCode())) {
+                if (ApiStatus.isTransient(rejection.getCode())) {
                     throw rejection;
                 }
                 finish(
@@ -128,10 +129,6 @@ public final class StorageVersionMigrationController implements ControlLoop {
             }
         }
         finish(migration, SUCCEEDED, "");
-    }
-
-    private static boolean isTransient(int code) {
-        return code < 400 || code >= 500 || code == 409 || code == 429;
     }
 
     private void finish(StorageVersionMigration migration, String outcome, String message) {

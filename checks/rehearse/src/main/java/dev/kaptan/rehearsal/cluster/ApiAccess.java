@@ -5,7 +5,9 @@ import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.memory.IdleWait;
+import dev.kaptan.helpers.ApiStatus;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** The rehearsal's own requests. All methods throw {@link ApiException}. Thread-safe. */
@@ -30,8 +33,9 @@ final class ApiAccess {
 
     private static final String JSON = "application/json";
     private static final Duration CRD_TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(10));
+
     private static final int ATTEMPTS = 5;
-    private static final int TOO_MANY_REQUESTS = 429;
+private static final Backoff RETRIES = Backoff.exponential(Duration.ofMillis(10), Duration.ofSeconds(1));
 
     private final ClusterGateway gateway;
     private final UserClient discovery;
@@ -68,17 +72,16 @@ final class ApiAccess {
             try {
                 return requests.get();
             } catch (ApiException e) {
-                if (e.code() < HttpURLConnection.HTTP_INTERNAL_ERROR
-                        && e.code() != HttpURLConnection.HTTP_CONFLICT
-                        && e.code() != TOO_MANY_REQUESTS) {
+                if (!ApiStatus.isTransient(e.code())) {
                     return null;
                 }
                 if (attempt == ATTEMPTS) {
                     throw new UserException("cannot " + purpose + ": " + e.getMessage(), e);
-                }
-            }
-        }
-    }
+}
+LockSupport.parkNanos(RETRIES.after(attempt - 1).toNanos());
+}
+}
+}
 
     /** Returns the kind's entry in discovery, or null if it is not served. */
     @Nullable ObjectNode resource(JsonNode object) {
