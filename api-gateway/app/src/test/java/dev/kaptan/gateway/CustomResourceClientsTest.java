@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -107,7 +108,7 @@ class CustomResourceClientsTest {
      */
     private static String helm() {
         var folder =
-                System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+                ExternalCommand.TOOLS;
         var installed = Path.of(folder, "helm");
         return Files.isExecutable(installed) ? installed.toString() : "helm";
     }

@@ -209,7 +209,7 @@ class ExploreIT {
                 """;
 
         var tools =
-                System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+                ExternalCommand.TOOLS;
         var command =
                 launcher(
                         "--replay=cleans-up:resource --deployment=" + deployment,

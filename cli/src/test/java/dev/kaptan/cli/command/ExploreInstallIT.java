@@ -4,6 +4,8 @@ import static dev.kaptan.cli.command.CommandUnderTest.TIMEOUT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.ExternalCommand;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +22,7 @@ class ExploreInstallIT {
     private static final Path GREETING =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
     private static final String TOOLS =
-            System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+            ExternalCommand.TOOLS;
 
     @TempDir private Path config;
 

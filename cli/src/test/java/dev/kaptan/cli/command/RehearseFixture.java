@@ -20,8 +20,7 @@ abstract class RehearseFixture {
 
     static final Path TOOLS =
             Path.of(
-                    System.getenv()
-                            .getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin"));
+                    ExternalCommand.TOOLS);
     static final String WEB =
             """
             apiVersion: apps/v1

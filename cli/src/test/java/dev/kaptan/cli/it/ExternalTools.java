@@ -27,7 +27,7 @@ final class ExternalTools {
      */
     static String helm() {
         var folder =
-                System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
+                ExternalCommand.TOOLS;
         var installed = Path.of(folder, "helm");
         return Files.isExecutable(installed) ? installed.toString() : "helm";
     }

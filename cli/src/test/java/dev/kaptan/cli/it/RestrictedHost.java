@@ -43,8 +43,7 @@ final class RestrictedHost implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path TOOLS =
             Path.of(
-                    System.getenv()
-                            .getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin"));
+                    ExternalCommand.TOOLS);
 
     /** The account exists only in this host's copies of the files. */
     private static final String SET_UP =

@@ -34,8 +34,7 @@ public final class PersistentStores {
                     "cannot keep the cluster in %s: %s"
                             .formatted(
                                     directory,
-                                    String.valueOf(e.getMessage())
-                                            .replace("kaptan.state.data-dir: ", "")));
+                                    e instanceof InvalidSettingException invalid ? invalid.advice() : e.getMessage()));
         }
     }
 

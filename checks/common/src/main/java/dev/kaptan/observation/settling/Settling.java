@@ -1,5 +1,6 @@
 package dev.kaptan.observation.settling;
 
+import dev.kaptan.helpers.time.Durations;
 import dev.kaptan.observation.settling.Sample.Signal;
 import dev.kaptan.observation.timeline.TimelineEntry;
 
@@ -99,7 +100,7 @@ public final class Settling {
                         suspended || sample.has(Signal.STATE_CHANGED) ? now : last.changed,
                         progress ? now : last.progress.plus(uncounted),
                         progress
-                                ? longer(last.pause, Duration.between(last.progress, now))
+                                ? Durations.max(last.pause, Duration.between(last.progress, now))
                                 : last.pause);
         return new Settling(limits, start, times, seen, sample);
     }
@@ -109,13 +110,13 @@ public final class Settling {
         var backoff =
                 Collections.min(
                         List.of(last.pause.multipliedBy(NEXT_PAUSE).dividedBy(100), longest));
-        var timeout = longer(limits.timeout, backoff);
+        var timeout = Durations.max(limits.timeout, backoff);
         // A quiet period of a whole timeout is meant to outlast every pause.
         var quietPeriod =
                 limits.quietPeriod.compareTo(limits.timeout) < 0
                         ? limits.quietPeriod
-                        : longer(limits.quietPeriod, backoff);
-        var stablePeriod = longer(quietPeriod, limits.stablePeriod);
+                        : Durations.max(limits.quietPeriod, backoff);
+        var stablePeriod = Durations.max(quietPeriod, limits.stablePeriod);
         boolean met = !latest.has(Signal.GOAL_UNMET);
         if (met
                 && !latest.has(Signal.COMPONENTS_BUSY)
@@ -132,10 +133,6 @@ public final class Settling {
                         last.changed)
                 ? Status.STALLED
                 : Status.RESTLESS;
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? other : one;
     }
 
     private boolean isSilent(Duration period) {

@@ -1,5 +1,6 @@
 package dev.kaptan.exploration.judge;
 
+import dev.kaptan.helpers.time.Durations;
 import dev.kaptan.observation.state.Difference;
 import dev.kaptan.observation.state.Variation;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -122,21 +123,17 @@ public final class Evidence {
      * Returns how long a run without a goal must be quiet. It covers the operator's known timers.
      */
     Duration longQuietPeriod() {
-        return max(settings.longQuietPeriod(), longestPause.plus(settings.quietPeriod()));
+        return Durations.max(settings.longQuietPeriod(), longestPause.plus(settings.quietPeriod()));
     }
 
     /** Returns how long a run must be quiet to show that the operator has nothing left to do. */
     Duration observationPeriod() {
-        return max(settings.timeout(), longQuietPeriod());
+        return Durations.max(settings.timeout(), longQuietPeriod());
     }
 
     /** Returns how long the operator may take for its next write. */
     Duration timeout() {
         return settings.timeout().plus(requeue);
-    }
-
-    private static Duration max(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? other : one;
     }
 
     /**
@@ -217,7 +214,7 @@ public final class Evidence {
             withoutRequeue.put(run.scenario().name(), run);
             return;
         }
-        requeue = max(requeue, run.trace().longestPause());
+        requeue = Durations.max(requeue, run.trace().longestPause());
         if (injection == null) {
             references.put(
                     run.scenario(),
@@ -237,8 +234,8 @@ public final class Evidence {
         if (run.failure() == null
                 && (run.ending() == RunResult.Ending.EXPECTED
                         || pause.compareTo(settings.timeout()) > 0)) {
-            requeue = max(requeue, pause);
-            longestPause = max(longestPause, pause);
+            requeue = Durations.max(requeue, pause);
+            longestPause = Durations.max(longestPause, pause);
             references.put(run.scenario(), Reference.EMPTY.with(run, false, false));
         }
     }
@@ -259,7 +256,7 @@ public final class Evidence {
             known = known.withoutRuns();
         }
         if (observing) {
-            longestPause = max(longestPause, run.trace().longestPause());
+            longestPause = Durations.max(longestPause, run.trace().longestPause());
         }
         if (!known.runs().isEmpty()) {
             learnHashes(known.first(), run);

@@ -104,7 +104,7 @@ public record OperatorManifests(
                                 .filter(each ->
                                         each.kind().equals("ServiceAccount")
                                                 && !each.name().equals("default")))
-                .map(each -> inNamespace(each, namespace))
+                .map(each -> each.inNamespace( namespace))
                 .forEach(setup::add);
         if (deployment != null) {
             setup.addAll(deployment.requiredSecrets()); // after those that have data
@@ -252,22 +252,12 @@ public record OperatorManifests(
         return distinct(
                 manifests.stream()
                         .map(each ->
-                                inNamespace(
-                                        each.named("sample"),
+                                each.named("sample").inNamespace(
                                         !isNamespaced(each, crds)
                                                 ? ""
                                                 : each.namespace().isEmpty()
                                                         ? namespace
                                                         : each.namespace())));
-    }
-
-    static Manifest inNamespace(Manifest manifest, String namespace) {
-        return manifest.with(object -> {
-            var metadata = Json.ensureObject(object, "metadata").put("namespace", namespace);
-            if (namespace.isEmpty()) {
-                metadata.remove("namespace");
-            }
-        });
     }
 
     private static boolean isNamespaced(Manifest manifest, List<Manifest> crds) {

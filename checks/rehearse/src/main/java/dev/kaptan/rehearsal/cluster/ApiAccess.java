@@ -11,6 +11,7 @@ import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.cluster.UserClient;
 import dev.kaptan.observation.gateway.ClusterGateway;
+import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.service.CpuQuota;
@@ -115,13 +116,8 @@ LockSupport.parkNanos(RETRIES.after(attempt - 1).toNanos());
 
     /** Returns a copy of a manifest with the namespace of a reference. */
     static ObjectNode placed(ObjectNode manifest, ObjectRef ref) {
-        var copy = manifest.deepCopy();
-        var metadata = Json.ensureObject(copy, "metadata").put("namespace", ref.namespace());
-        if (ref.namespace().isEmpty()) {
-            metadata.remove("namespace");
-        }
-        return copy;
-    }
+return new Manifest("", manifest).inNamespace(ref.namespace()).object();
+}
 
     /** Returns the kind of a request's resource, or the resource if it is unknown. */
     String kindOf(RequestInfo info) {

@@ -106,7 +106,7 @@ public record UserKubeconfig(Path file) {
     }
 
     /** Returns whether {@link #merge} has added the cluster with its present name and address. */
-    public boolean isCurrentFor(DataDirectoryLayout cluster) throws IOException {
+    private boolean isCurrentFor(DataDirectoryLayout cluster) throws IOException {
         var own = read(cluster.kubeconfig());
         var server = field(entries(own, "clusters").getFirst(), "cluster", "server");
         var names = Pattern.quote(String.valueOf(own.get("current-context"))) + "(-\\d+)?";

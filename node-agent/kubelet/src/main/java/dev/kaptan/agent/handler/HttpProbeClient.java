@@ -27,7 +27,14 @@ import javax.net.ssl.SSLException;
  */
 final class HttpProbeClient {
 
-    static final String NOT_HTTPS = "http: server gave HTTP response to HTTPS client";
+    /** The server has responded to the TLS handshake in plain HTTP. */
+static final class NotHttpsException extends IOException {
+private static final long serialVersionUID = 1L;
+
+NotHttpsException(SSLException cause) {
+super("http: server gave HTTP response to HTTPS client", cause);
+}
+}
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3}).*");
     private static final Pattern TOKEN = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
@@ -60,7 +67,7 @@ final class HttpProbeClient {
                 return readResponse(new HttpHeaderReader(socket, deadline));
             } catch (SSLException e) {
                 throw plain instanceof PeekingSocket peeked && peeked.receivedHttp()
-                        ? new IOException(NOT_HTTPS, e)
+                        ? new NotHttpsException(e)
                         : e;
             }
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Runs an HTTP GET probe or hook with the same request and result messages as upstream. */
@@ -34,7 +35,7 @@ final class HttpProber {
             HTTPGetAction get, ProbeOrHookTarget target, String userAgent, Duration timeout) {
         var headers = headers(get, userAgent);
         headers.putIfAbsent("Connection", List.of("close"));
-        return send(url(get, target), headers, timeout, HttpProber::toResult);
+        return send(url(get, target), headers, timeout, HttpProber::toResult, UnaryOperator.identity());
     }
 
     /** Succeeds on any response, and falls back to HTTP if the server does not speak HTTPS. */
@@ -43,10 +44,10 @@ final class HttpProber {
         var url = url(get, target);
         var headers = headers(get, userAgent);
         headers.putIfAbsent("Accept-Encoding", List.of("gzip"));
-        var result = send(url, headers, timeout, response -> ProbeOrHookResult.success(""));
-        if (!result.message().endsWith(HttpProbeClient.NOT_HTTPS)) {
-            return result;
-        }
+        return send(url, headers, timeout, response -> ProbeOrHookResult.success(""), failure -> retryInHttp(url, headers, timeout, failure));
+}
+
+private static ProbeOrHookResult retryInHttp(HttpUrl url, Map<String, List<String>> headers, Duration timeout, ProbeOrHookResult failure) {
         headers.remove("Authorization");
         var warning =
                 ProbeOrHookResult.successWithWarning(
@@ -57,8 +58,8 @@ final class HttpProber {
                         new HttpUrl(false, url.host(), url.port(), url.path()),
                         headers,
                         timeout,
-                        response -> warning);
-        return retried.success() ? retried : result;
+                        response -> warning, UnaryOperator.identity());
+        return retried.success() ? retried : failure;
     }
 
     private static HttpUrl url(HTTPGetAction get, ProbeOrHookTarget target) {
@@ -74,11 +75,13 @@ final class HttpProber {
             HttpUrl url,
             Map<String, List<String>> headers,
             Duration timeout,
-            Function<HttpProbeClient.Response, ProbeOrHookResult> judge) {
+            Function<HttpProbeClient.Response, ProbeOrHookResult> judge, UnaryOperator<ProbeOrHookResult> ifNotHttps) {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             return judge.apply(followRedirects(url, headers, deadline));
-        } catch (SocketTimeoutException e) {
+        } catch (HttpProbeClient.NotHttpsException e) {
+return ifNotHttps.apply(failure(url, String.valueOf(e.getMessage())));
+} catch (SocketTimeoutException e) {
             return failure(
                     url,
                     "context deadline exceeded (Client.Timeout exceeded while awaiting headers)");

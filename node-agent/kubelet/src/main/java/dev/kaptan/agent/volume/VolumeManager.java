@@ -7,6 +7,7 @@ import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.stats.VolumeStats;
+import dev.kaptan.runtime.host.DirectoryUsage;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.service.FileErrors;
 

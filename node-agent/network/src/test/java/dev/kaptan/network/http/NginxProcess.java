@@ -2,6 +2,7 @@ package dev.kaptan.network.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
@@ -35,8 +36,7 @@ public record NginxProcess(Process process, int port) implements AutoCloseable {
                 directory.resolve("nginx.conf"), CONFIGURATION.formatted(servers.apply(port)));
         var program =
                 Path.of(
-                        System.getenv()
-                                .getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin"),
+                        ExternalCommand.TOOLS,
                         "nginx");
         assertThat(program).as("run tools/install-test-tools").isExecutable();
         var process =

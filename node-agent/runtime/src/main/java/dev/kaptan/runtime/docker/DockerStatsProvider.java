@@ -6,10 +6,9 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
+import dev.kaptan.runtime.host.DirectoryUsage;
 import dev.kaptan.runtime.http.EngineResponse;
 import dev.kaptan.runtime.kernel.CgroupStatsReader;
-import dev.kaptan.service.ProcessResult;
-import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 
@@ -83,10 +82,7 @@ final class DockerStatsProvider {
         if (layer.isEmpty() || !Files.isReadable(Path.of(layer))) {
             return null;
         }
-        ProcessResult counted = Program.of("du", "--inodes", "-sx", layer).run();
-        return counted.succeeded()
-                ? Long.valueOf(counted.lines().getLast().split("\\s", 2)[0])
-                : null;
+        return DirectoryUsage.files(Path.of(layer));
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.kaptan.agent.volume;
+package dev.kaptan.runtime.host;
 
 import dev.kaptan.service.Program;
 
@@ -8,19 +8,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Measures the disk usage of a directory, treating holes and hard links as {@code du} does. */
-final class DirectoryUsage {
+public final class DirectoryUsage {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private DirectoryUsage() {}
 
     /** Returns the bytes used, excluding other file systems, or null if they cannot be counted. */
-    static @Nullable Long of(Path directory) {
+    public static @Nullable Long of(Path directory) {
         var kib = run("du", "-skx", directory.toString());
         return kib == null ? null : kib * 1024;
     }
 
     /** Returns the number of files and directories, or null if they cannot be counted. */
-    static @Nullable Long files(Path directory) {
+    public static @Nullable Long files(Path directory) {
         return run("du", "--inodes", "-sx", directory.toString());
     }
 
