@@ -132,6 +132,18 @@ class RehearseGitOpsIT extends RehearseFixture {
     }
 
     @Test
+    @Tag("nightly")
+    void aReleaseThatLosesAllItsValuesGetsTheDefaults() throws IOException {
+        chart("repo/chart", 1, CLAIM.formatted("{{ .Values.claim | default `data` }}", ""));
+        file("repo/cluster/apps.yaml", KUSTOMIZATION.formatted("apps", "none"));
+        file("repo/apps/releases.yaml", HELM_RELEASE.formatted("db", OWN_CHART, "claim: own"));
+        commit("repo");
+        file("repo/apps/releases.yaml", HELM_RELEASE.formatted("db", OWN_CHART, ""));
+
+        assertThat(findings(rehearseChanges())).containsExactly("deleted PersistentVolumeClaim/own of HelmRelease/shop/db");
+    }
+
+    @Test
     void eachChangedReleaseOfFluxIsRehearsedAndOneThatFailsStopsNoOther() throws IOException {
         int port = FreePort.any();
         chart(

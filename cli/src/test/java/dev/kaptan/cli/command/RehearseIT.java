@@ -290,6 +290,14 @@ class RehearseIT extends RehearseFixture {
 
     @Test
     @Tag("nightly")
+    void theValuesOfOnlyTheOldChartDoNotReachTheNewOne() throws IOException {
+        var chart = chart("chart", 1, "# a\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: '{{ .Values.claim | default \"data\" }}'}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}");
+
+        assertThat(findings(rehearse(chart, "--old-values", file("old.yaml", "claim: own")))).containsExactly("deleted PersistentVolumeClaim/own");
+    }
+
+    @Test
+    @Tag("nightly")
     void aFieldThatTheServerKeepsDiffersFromAnInstall() throws IOException {
         var service =
                 "# a\n"
