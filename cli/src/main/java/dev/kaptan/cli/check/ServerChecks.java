@@ -46,7 +46,7 @@ final class ServerChecks {
                         "1.2.27",
                         "new Secrets are encrypted in the store",
                         "give %s a provider other than identity"
-                                + " (docs/how-to/encrypt-secrets.md)"),
+                                + " (docs/how-to/keys-and-certificates.md)"),
                 check(
                         "1.2.28",
                         "all Secrets are encrypted in the store",

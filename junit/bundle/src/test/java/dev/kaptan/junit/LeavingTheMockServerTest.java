@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.logging.Logger;
 
-/** What docs/how-to/leave-the-mock-server.md promises. The nested classes run only from here. */
+/** What docs/how-to/test-an-operator.md promises. The nested classes run only from here. */
 class LeavingTheMockServerTest {
 
     private static final String MASTER = "kubernetes.master";

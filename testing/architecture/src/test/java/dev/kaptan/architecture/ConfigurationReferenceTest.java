@@ -41,9 +41,9 @@ class ConfigurationReferenceTest {
 
             | File | Contents |
             |---|---|
-            | `authentication.yaml` | [OpenID Connect providers and anonymous access](../how-to/oidc.md) |
-            | `token-webhook.yaml` | [The token webhook](../how-to/auth-webhooks.md#authenticate-tokens) |
-            | `authorization.yaml`, `abac.jsonl` | [The authorizers and the ABAC policy](../how-to/auth-webhooks.md#authorize-requests) |
+            | `authentication.yaml` | [OpenID Connect providers and anonymous access](../how-to/authentication.md) |
+            | `token-webhook.yaml` | [The token webhook](../how-to/authentication.md#authenticate-tokens-with-a-webhook) |
+            | `authorization.yaml`, `abac.jsonl` | [The authorizers and the ABAC policy](../how-to/access-control.md#authorize-requests-with-a-webhook) |
             | `audit-policy.yaml`, `audit-webhook.yaml` | [The audit policy and webhook](../how-to/audit.md) |
 
             The embedded engine reads [`registries.yaml`](../how-to/container-engine.md#registries) at each start.
@@ -53,7 +53,7 @@ class ConfigurationReferenceTest {
             | Variable | Description |
             |---|---|
             | `KAPTAN_HEAP` | Heap limit, if `memory` is not set |
-            | `KAPTAN_PASSPHRASE` | Passphrase of the Secrets in an [export](../how-to/clone.md) |
+            | `KAPTAN_PASSPHRASE` | Passphrase of the Secrets in an [export](../how-to/save-and-restore.md#start-clones-from-a-file) |
             | `KAPTAN_LOGGING_FORMAT` | Log format, if `logging-format` is not set |
             | `KAPTAN_NO_AOT` | If not empty, the [startup caches](../how-to/install.md#startup-caches) are not created |
             | `CI` | Unless empty, `0` or `false`, only `kaptan create-cache` creates them |
@@ -71,8 +71,8 @@ class ConfigurationReferenceTest {
             | `BROWSER` | Program with which `kaptan login` opens the provider's page |
             | `KUBECONFIG` | File that `kaptan kubeconfig --merge` changes |
             | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the startup caches |
-            | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE`, `SSL_CERT_DIR` | [Proxy settings](../how-to/corporate-proxy.md) |
-            | `MANAGEMENT_OPENTELEMETRY_TRACING_EXPORT_OTLP_ENDPOINT` | [Trace collector](../how-to/traces.md) |
+            | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE`, `SSL_CERT_DIR` | [Proxy settings](../how-to/corporate-network.md#use-a-proxy) |
+            | `MANAGEMENT_OPENTELEMETRY_TRACING_EXPORT_OTLP_ENDPOINT` | [Trace collector](../how-to/monitoring.md#export-traces) |
 
             ## Service properties
 

@@ -118,7 +118,7 @@ public record StoreMigration(
         if (missing > maxWrites) {
             throw new MigrationException(
                     ("the target is %d revisions behind the source, and raising it would take as"
-                         + " many writes. Raise it offline (see docs/how-to/move-to-etcd.md), or"
+                         + " many writes. Raise it offline (see docs/how-to/external-store.md), or"
                          + " allow the writes with --max-writes %d")
                             .formatted(missing, missing));
         }
