@@ -107,8 +107,7 @@ class CustomResourceClientsTest {
      * on the PATH.
      */
     private static String helm() {
-        var folder =
-                ExternalCommand.TOOLS;
+        var folder = ExternalCommand.TOOLS;
         var installed = Path.of(folder, "helm");
         return Files.isExecutable(installed) ? installed.toString() : "helm";
     }

@@ -110,9 +110,10 @@ class ByDesignTest {
                                         .formatted(
                                                 retagged ? run.size() : 0,
                                                 policies.computeIfAbsent(
-                                                        run.number, any -> run.size()))))
+                                                        run.number, _ -> run.size()))))
                         .checker("level-triggered");
 
-assertThat(SeededRuns.explore(checker).getFirst().outcome().getClass().getSimpleName()).isEqualTo(outcome);
-}
+        assertThat(SeededRuns.explore(checker).getFirst().outcome().getClass().getSimpleName())
+                .isEqualTo(outcome);
+    }
 }

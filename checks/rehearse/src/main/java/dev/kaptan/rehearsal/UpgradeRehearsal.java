@@ -218,11 +218,21 @@ public record UpgradeRehearsal(
                         ? null
                         : VersionResolver.withValues(
                                 resolver.resolve(names.getLast()), versions.newValues);
-        if (!versions.oldValues.isEmpty() && next instanceof Version.Chart chart && settings.options().stream().noneMatch(each -> each.endsWith("reuse-values"))) {
-// Helm keeps the old values if it gets no new ones.
-next = new Version.Chart(chart.label(), chart.path(), chart.values(), chart.crds(), List.of("--reset-values"), chart.crdPolicy());
-}
-if (!(old instanceof Version.Chart) && !(next instanceof Version.Chart)
+        if (!versions.oldValues.isEmpty()
+                && next instanceof Version.Chart chart
+                && settings.options().stream().noneMatch(each -> each.endsWith("reuse-values"))) {
+            // Helm keeps the old values if it gets no new ones.
+            next =
+                    new Version.Chart(
+                            chart.label(),
+                            chart.path(),
+                            chart.values(),
+                            chart.crds(),
+                            List.of("--reset-values"),
+                            chart.crdPolicy());
+        }
+        if (!(old instanceof Version.Chart)
+                && !(next instanceof Version.Chart)
                 && !(settings.values().isEmpty() && settings.assignments().isEmpty())) {
             throw new UserException("--values and --set need a chart");
         }

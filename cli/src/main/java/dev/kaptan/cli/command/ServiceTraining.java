@@ -1,14 +1,12 @@
 package dev.kaptan.cli.command;
-import dev.kaptan.standalone.pki.CertificateSubjects;
-import dev.kaptan.standalone.pki.ClusterPki;
-import java.time.Clock;
 
 import dev.kaptan.agent.AgentApplication;
-import dev.kaptan.cli.command.hidden.PkiCommand;
 import dev.kaptan.controller.ControllerApplication;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.scheduler.SchedulerApplication;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.supervisor.install.AotCache;
 import dev.kaptan.state.StateApplication;
 
@@ -16,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -83,7 +82,14 @@ public final class ServiceTraining {
     }
 
     private static void run(Path directory, @Nullable String entrypoint) throws Exception {
-        new ClusterPki(directory, Clock.systemUTC()).ensure(new CertificateSubjects(SERVER, SERVER, List.of("127.0.0.1"), "10.96.0.1", List.of(new CertificateSubjects.Node("node-1", List.of()))));
+        new ClusterPki(directory, Clock.systemUTC())
+                .ensure(
+                        new CertificateSubjects(
+                                SERVER,
+                                SERVER,
+                                List.of("127.0.0.1"),
+                                "10.96.0.1",
+                                List.of(new CertificateSubjects.Node("node-1", List.of()))));
         var admin = directory.resolve("kubeconfig");
         Starter starter =
                 entrypoint == null

@@ -208,8 +208,7 @@ class ExploreIT {
                 exec python3 -c 'import os, socket, sys; probe = socket.create_server(("127.0.0.1", 18081)); probe.set_inheritable(True); os.execv(sys.argv[1], sys.argv[1:])' "$0" "$(cat "$1")"
                 """;
 
-        var tools =
-                ExternalCommand.TOOLS;
+        var tools = ExternalCommand.TOOLS;
         var command =
                 launcher(
                         "--replay=cleans-up:resource --deployment=" + deployment,

@@ -21,8 +21,7 @@ import java.util.Map;
 class ExploreInstallIT {
     private static final Path GREETING =
             Path.of("../testing/operators/greeting").toAbsolutePath().normalize();
-    private static final String TOOLS =
-            ExternalCommand.TOOLS;
+    private static final String TOOLS = ExternalCommand.TOOLS;
 
     @TempDir private Path config;
 

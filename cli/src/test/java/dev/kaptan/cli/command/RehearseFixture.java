@@ -18,9 +18,7 @@ import java.util.List;
 /** Rehearses upgrades with the real Helm and kubectl, in this JVM. */
 abstract class RehearseFixture {
 
-    static final Path TOOLS =
-            Path.of(
-                    ExternalCommand.TOOLS);
+    static final Path TOOLS = Path.of(ExternalCommand.TOOLS);
     static final String WEB =
             """
             apiVersion: apps/v1

@@ -140,7 +140,8 @@ class RehearseGitOpsIT extends RehearseFixture {
         commit("repo");
         file("repo/apps/releases.yaml", HELM_RELEASE.formatted("db", OWN_CHART, ""));
 
-        assertThat(findings(rehearseChanges())).containsExactly("deleted PersistentVolumeClaim/own of HelmRelease/shop/db");
+        assertThat(findings(rehearseChanges()))
+                .containsExactly("deleted PersistentVolumeClaim/own of HelmRelease/shop/db");
     }
 
     @Test

@@ -291,9 +291,17 @@ class RehearseIT extends RehearseFixture {
     @Test
     @Tag("nightly")
     void theValuesOfOnlyTheOldChartDoNotReachTheNewOne() throws IOException {
-        var chart = chart("chart", 1, "# a\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: '{{ .Values.claim | default \"data\" }}'}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}");
+        var chart =
+                chart(
+                        "chart",
+                        1,
+                        "# a\n"
+                            + "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: '{{"
+                            + " .Values.claim | default \"data\" }}'}, spec: {accessModes:"
+                            + " [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}");
 
-        assertThat(findings(rehearse(chart, "--old-values", file("old.yaml", "claim: own")))).containsExactly("deleted PersistentVolumeClaim/own");
+        assertThat(findings(rehearse(chart, "--old-values", file("old.yaml", "claim: own"))))
+                .containsExactly("deleted PersistentVolumeClaim/own");
     }
 
     @Test

@@ -26,8 +26,7 @@ final class ExternalTools {
      * Returns the Helm installed by {@code tools/install-test-tools}, or else the one on the PATH.
      */
     static String helm() {
-        var folder =
-                ExternalCommand.TOOLS;
+        var folder = ExternalCommand.TOOLS;
         var installed = Path.of(folder, "helm");
         return Files.isExecutable(installed) ? installed.toString() : "helm";
     }

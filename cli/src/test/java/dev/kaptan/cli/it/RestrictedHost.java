@@ -41,9 +41,7 @@ final class RestrictedHost implements AutoCloseable {
 
     private static final int UID = 54_321;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Path TOOLS =
-            Path.of(
-                    ExternalCommand.TOOLS);
+    private static final Path TOOLS = Path.of(ExternalCommand.TOOLS);
 
     /** The account exists only in this host's copies of the files. */
     private static final String SET_UP =

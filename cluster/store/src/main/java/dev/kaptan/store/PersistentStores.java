@@ -34,7 +34,9 @@ public final class PersistentStores {
                     "cannot keep the cluster in %s: %s"
                             .formatted(
                                     directory,
-                                    e instanceof InvalidSettingException invalid ? invalid.advice() : e.getMessage()));
+                                    e instanceof InvalidSettingException invalid
+                                            ? invalid.advice()
+                                            : e.getMessage()));
         }
     }
 

@@ -9,17 +9,17 @@ public final class InvalidSettingException extends RuntimeException {
 
     private final String advice;
 
-public InvalidSettingException(String property, String advice) {
-this(property, advice, null);
-}
+    public InvalidSettingException(String property, String advice) {
+        this(property, advice, null);
+    }
 
     public InvalidSettingException(String property, String advice, @Nullable Throwable cause) {
-super("kaptan.state." + property + ": " + advice, cause);
-this.advice = advice;
-}
+        super("kaptan.state." + property + ": " + advice, cause);
+        this.advice = advice;
+    }
 
-/** Returns the message without the property, for a user who has not set it. */
-public String advice() {
-return advice;
-}
+    /** Returns the message without the property, for a user who has not set it. */
+    public String advice() {
+        return advice;
+    }
 }

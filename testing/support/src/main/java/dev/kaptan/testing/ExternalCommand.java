@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 public record ExternalCommand(
         List<String> args, Map<String, String> environment, Path directory, String input) {
     /** The directory of the programs that {@code tools/install-test-tools} installs. */
-    public static final String TOOLS = System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
-
+    public static final String TOOLS =
+            System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
 
     /** The exit code and output of a command. */
     public record Result(int exitCode, String output, String errors) {

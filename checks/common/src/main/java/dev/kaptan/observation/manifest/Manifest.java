@@ -47,16 +47,16 @@ public record Manifest(String source, ObjectNode object) {
     }
 
     /** Returns a copy in a namespace; empty for none. */
-public Manifest inNamespace(String namespace) {
-return with(copy -> {
-var metadata = Json.ensureObject(copy, "metadata").put("namespace", namespace);
-if (namespace.isEmpty()) {
-metadata.remove("namespace");
-}
-});
-}
+    public Manifest inNamespace(String namespace) {
+        return with(copy -> {
+            var metadata = Json.ensureObject(copy, "metadata").put("namespace", namespace);
+            if (namespace.isEmpty()) {
+                metadata.remove("namespace");
+            }
+        });
+    }
 
-/** Returns a manifest with a name: if it has only a {@code generateName}, that and a suffix. */
+    /** Returns a manifest with a name: if it has only a {@code generateName}, that and a suffix. */
     public Manifest named(String suffix) {
         return !name().isEmpty()
                 ? this

@@ -113,10 +113,12 @@ public final class ObjectFields {
         return nodes.filter(each -> !each.isMissingNode());
     }
 
-    /** Returns the paths that have different values in two flattened objects, or are in only one. */
-public static SortedSet<String> differing(Map<String, String> one, Map<String, String> other) {
-return Stream.concat(one.keySet().stream(), other.keySet().stream())
-.filter(path -> !Objects.equals(one.get(path), other.get(path)))
-.collect(Collectors.toCollection(TreeSet::new));
-}
+    /**
+     * Returns the paths that have different values in two flattened objects, or are in only one.
+     */
+    public static SortedSet<String> differing(Map<String, String> one, Map<String, String> other) {
+        return Stream.concat(one.keySet().stream(), other.keySet().stream())
+                .filter(path -> !Objects.equals(one.get(path), other.get(path)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 }

@@ -179,7 +179,7 @@ public record OperatorDeployment(Manifest manifest) {
      */
     List<Manifest> objects(String namespace, String account, boolean scheduled) {
         var deployment =
-                manifest.inNamespace( namespace)
+                manifest.inNamespace(namespace)
                         .with(object -> {
                             Json.ensureObject(object, "spec").put("replicas", 1);
                             var spec = Json.ensureObject(object, "spec", "template", "spec");

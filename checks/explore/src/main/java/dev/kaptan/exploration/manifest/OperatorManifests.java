@@ -104,7 +104,7 @@ public record OperatorManifests(
                                 .filter(each ->
                                         each.kind().equals("ServiceAccount")
                                                 && !each.name().equals("default")))
-                .map(each -> each.inNamespace( namespace))
+                .map(each -> each.inNamespace(namespace))
                 .forEach(setup::add);
         if (deployment != null) {
             setup.addAll(deployment.requiredSecrets()); // after those that have data
@@ -252,12 +252,13 @@ public record OperatorManifests(
         return distinct(
                 manifests.stream()
                         .map(each ->
-                                each.named("sample").inNamespace(
-                                        !isNamespaced(each, crds)
-                                                ? ""
-                                                : each.namespace().isEmpty()
-                                                        ? namespace
-                                                        : each.namespace())));
+                                each.named("sample")
+                                        .inNamespace(
+                                                !isNamespaced(each, crds)
+                                                        ? ""
+                                                        : each.namespace().isEmpty()
+                                                                ? namespace
+                                                                : each.namespace())));
     }
 
     private static boolean isNamespaced(Manifest manifest, List<Manifest> crds) {

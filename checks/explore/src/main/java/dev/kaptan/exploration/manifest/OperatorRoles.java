@@ -126,6 +126,6 @@ public record OperatorRoles(
                         : Stream.of(namespace, manifest.namespace())
                                 .filter(each -> !each.isEmpty())
                                 .distinct();
-        return namespaces.map(each -> manifest.inNamespace( each));
+        return namespaces.map(each -> manifest.inNamespace(each));
     }
 }

@@ -94,7 +94,8 @@ final class EditChecks {
                             "%s, only a hash differs, which may include the generation: %s"
                                     .formatted(when, hashes.getFirst().location()));
         }
-        if (History.isOfPullPolicy(problem, judge.reference(Objects.requireNonNull(scenario.previous())).state())) {
+        if (History.isOfPullPolicy(
+                problem, judge.reference(Objects.requireNonNull(scenario.previous())).state())) {
             return new Outcome.Noted(
                     "%s, a container keeps the default imagePullPolicy of its earlier tag"
                             .formatted(when));

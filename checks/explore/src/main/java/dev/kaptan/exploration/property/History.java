@@ -68,19 +68,32 @@ final class History {
     }
 
     /**
- * The API server defaults the policy by the tag only once, as with {@code kubectl set image}.
- *
- * @param before the state before the edit, in which each such container must have had another image
- */
-static boolean isOfPullPolicy(Problem problem, FinalState before) {
-return !problem.differences().isEmpty() && problem.run().scenario().step() instanceof Step.Apply apply && Stream.concat(apply.from().stream(), apply.to().stream()) .noneMatch(each -> PULL_POLICY.matcher(each.object().toString()).find()) && problem.differences().stream() .allMatch(each -> each instanceof Difference.Field field && field.path().endsWith("].imagePullPolicy") && !images(field, before).equals(images(field, problem.run().state())));
-}
+     * The API server defaults the policy by the tag only once, as with {@code kubectl set image}.
+     *
+     * @param before the state before the edit, in which each such container must have had another
+     *     image
+     */
+    static boolean isOfPullPolicy(Problem problem, FinalState before) {
+        return !problem.differences().isEmpty()
+                && problem.run().scenario().step() instanceof Step.Apply apply
+                && Stream.concat(apply.from().stream(), apply.to().stream())
+                        .noneMatch(each -> PULL_POLICY.matcher(each.object().toString()).find())
+                && problem.differences().stream()
+                        .allMatch(each ->
+                                each instanceof Difference.Field field
+                                        && field.path().endsWith("].imagePullPolicy")
+                                        && !images(field, before)
+                                                .equals(images(field, problem.run().state())));
+    }
 
-/** Returns the images of the container whose pull policy differs. */
-private static Set<String> images(Difference.Field policy, FinalState state) {
-var path = policy.path().replaceFirst("PullPolicy$", "");
-return state.all().filter(each -> each.name().equals(policy.object())).map(each -> each.fields().getOrDefault(path, "")).collect(Collectors.toSet());
-}
+    /** Returns the images of the container whose pull policy differs. */
+    private static Set<String> images(Difference.Field policy, FinalState state) {
+        var path = policy.path().replaceFirst("PullPolicy$", "");
+        return state.all()
+                .filter(each -> each.name().equals(policy.object()))
+                .map(each -> each.fields().getOrDefault(path, ""))
+                .collect(Collectors.toSet());
+    }
 
     /** A status may have conditions and details that a new object has never needed. */
     private static boolean isRelevant(Difference difference) {

@@ -36,7 +36,8 @@ final class ApiAccess {
     private static final Duration CRD_TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(10));
 
     private static final int ATTEMPTS = 5;
-private static final Backoff RETRIES = Backoff.exponential(Duration.ofMillis(10), Duration.ofSeconds(1));
+    private static final Backoff RETRIES =
+            Backoff.exponential(Duration.ofMillis(10), Duration.ofSeconds(1));
 
     private final ClusterGateway gateway;
     private final UserClient discovery;
@@ -78,11 +79,11 @@ private static final Backoff RETRIES = Backoff.exponential(Duration.ofMillis(10)
                 }
                 if (attempt == ATTEMPTS) {
                     throw new UserException("cannot " + purpose + ": " + e.getMessage(), e);
-}
-LockSupport.parkNanos(RETRIES.after(attempt - 1).toNanos());
-}
-}
-}
+                }
+                LockSupport.parkNanos(RETRIES.after(attempt - 1).toNanos());
+            }
+        }
+    }
 
     /** Returns the kind's entry in discovery, or null if it is not served. */
     @Nullable ObjectNode resource(JsonNode object) {
@@ -116,8 +117,8 @@ LockSupport.parkNanos(RETRIES.after(attempt - 1).toNanos());
 
     /** Returns a copy of a manifest with the namespace of a reference. */
     static ObjectNode placed(ObjectNode manifest, ObjectRef ref) {
-return new Manifest("", manifest).inNamespace(ref.namespace()).object();
-}
+        return new Manifest("", manifest).inNamespace(ref.namespace()).object();
+    }
 
     /** Returns the kind of a request's resource, or the resource if it is unknown. */
     String kindOf(RequestInfo info) {

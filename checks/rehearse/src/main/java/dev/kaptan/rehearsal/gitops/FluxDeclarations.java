@@ -435,8 +435,10 @@ final class FluxDeclarations {
                         !serverSide && upgrade.path("force").asBoolean(false),
                         "--no-hooks",
                         upgrade.path("disableHooks").asBoolean(false),
-                        upgrade.path("preserveValues").asBoolean(false) ? "--reuse-values" : "--reset-values",
-true,
+                        upgrade.path("preserveValues").asBoolean(false)
+                                ? "--reuse-values"
+                                : "--reset-values",
+                        true,
                         "--disable-openapi-validation",
                         upgrade.path("disableOpenAPIValidation").asBoolean(false),
                         "--skip-schema-validation",

@@ -231,14 +231,17 @@ public record UserKubeconfig(Path file) {
     }
 
     /** Like {@link #merge}, and tells the user. */
-public void mergeAndReport(DataDirectoryLayout cluster) throws IOException {
-System.out.printf("Added the context %s to %s and selected it.%n", merge(cluster), file());
-}
+    public void mergeAndReport(DataDirectoryLayout cluster) throws IOException {
+        System.out.printf("Added the context %s to %s and selected it.%n", merge(cluster), file());
+    }
 
-/** Merges unless that has been done: a further start must not undo the user's choice of a context. */
-public void mergeIfMissing(DataDirectoryLayout cluster) throws IOException {
-if (!isCurrentFor(cluster)) {
-mergeAndReport(cluster);
-}
-}
+    /**
+     * Merges unless that has been done: a further start must not undo the user's choice of a
+     * context.
+     */
+    public void mergeIfMissing(DataDirectoryLayout cluster) throws IOException {
+        if (!isCurrentFor(cluster)) {
+            mergeAndReport(cluster);
+        }
+    }
 }

@@ -66,7 +66,7 @@ class UserKubeconfigTest {
         var file = new UserKubeconfig(directory.resolve(".kube/config"));
         file.merge(cluster("a", 6443));
         assertThat(file.merge(cluster("b", 6543))).isEqualTo("kaptan-2");
-        
+
         assertThat(file.merge(cluster("a", 7443))).isEqualTo("kaptan");
         assertThat(file.file()).content().contains(":7443", ":6543").doesNotContain(":6443");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.file())))
@@ -74,20 +74,23 @@ class UserKubeconfigTest {
     }
 
     @Test
-void aFurtherStartKeepsTheContextThatTheUserHasChosen() throws IOException {
-var file = new UserKubeconfig(directory.resolve("config"));
-file.mergeIfMissing(cluster("a", 6443));
-file.mergeIfMissing(cluster("b", 6543));
+    void aFurtherStartKeepsTheContextThatTheUserHasChosen() throws IOException {
+        var file = new UserKubeconfig(directory.resolve("config"));
+        file.mergeIfMissing(cluster("a", 6443));
+        file.mergeIfMissing(cluster("b", 6543));
 
-file.mergeIfMissing(cluster("a", 6443));
-assertThat(file.file()).content().contains("current-context: kaptan-2");
+        file.mergeIfMissing(cluster("a", 6443));
+        assertThat(file.file()).content().contains("current-context: kaptan-2");
 
-file.mergeIfMissing(cluster("a", 7443));
-assertThat(file.file()).content().contains(":7443").doesNotContain("current-context: kaptan-2");
-}
+        file.mergeIfMissing(cluster("a", 7443));
+        assertThat(file.file())
+                .content()
+                .contains(":7443")
+                .doesNotContain("current-context: kaptan-2");
+    }
 
-@Test
-void writesThroughASymbolicLink() throws IOException {
+    @Test
+    void writesThroughASymbolicLink() throws IOException {
         var target = Files.writeString(directory.resolve("dotfile"), EXISTING);
         var link = Files.createSymbolicLink(directory.resolve("config"), target);
         new UserKubeconfig(link).merge(cluster("a", 6443));

@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /** Arithmetic that {@link Duration} lacks. */
 public final class Durations {
-private Durations() {}
+    private Durations() {}
 
-public static Duration max(Duration one, Duration other) {
-return one.compareTo(other) < 0 ? other : one;
-}
+    public static Duration max(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? other : one;
+    }
 }

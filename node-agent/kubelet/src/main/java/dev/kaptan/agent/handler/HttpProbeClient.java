@@ -28,13 +28,13 @@ import javax.net.ssl.SSLException;
 final class HttpProbeClient {
 
     /** The server has responded to the TLS handshake in plain HTTP. */
-static final class NotHttpsException extends IOException {
-private static final long serialVersionUID = 1L;
+    static final class NotHttpsException extends IOException {
+        private static final long serialVersionUID = 1L;
 
-NotHttpsException(SSLException cause) {
-super("http: server gave HTTP response to HTTPS client", cause);
-}
-}
+        NotHttpsException(SSLException cause) {
+            super("http: server gave HTTP response to HTTPS client", cause);
+        }
+    }
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3}).*");
     private static final Pattern TOKEN = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");

@@ -35,7 +35,8 @@ final class HttpProber {
             HTTPGetAction get, ProbeOrHookTarget target, String userAgent, Duration timeout) {
         var headers = headers(get, userAgent);
         headers.putIfAbsent("Connection", List.of("close"));
-        return send(url(get, target), headers, timeout, HttpProber::toResult, UnaryOperator.identity());
+        return send(
+                url(get, target), headers, timeout, HttpProber::toResult, UnaryOperator.identity());
     }
 
     /** Succeeds on any response, and falls back to HTTP if the server does not speak HTTPS. */
@@ -44,10 +45,19 @@ final class HttpProber {
         var url = url(get, target);
         var headers = headers(get, userAgent);
         headers.putIfAbsent("Accept-Encoding", List.of("gzip"));
-        return send(url, headers, timeout, response -> ProbeOrHookResult.success(""), failure -> retryInHttp(url, headers, timeout, failure));
-}
+        return send(
+                url,
+                headers,
+                timeout,
+                response -> ProbeOrHookResult.success(""),
+                failure -> retryInHttp(url, headers, timeout, failure));
+    }
 
-private static ProbeOrHookResult retryInHttp(HttpUrl url, Map<String, List<String>> headers, Duration timeout, ProbeOrHookResult failure) {
+    private static ProbeOrHookResult retryInHttp(
+            HttpUrl url,
+            Map<String, List<String>> headers,
+            Duration timeout,
+            ProbeOrHookResult failure) {
         headers.remove("Authorization");
         var warning =
                 ProbeOrHookResult.successWithWarning(
@@ -58,7 +68,8 @@ private static ProbeOrHookResult retryInHttp(HttpUrl url, Map<String, List<Strin
                         new HttpUrl(false, url.host(), url.port(), url.path()),
                         headers,
                         timeout,
-                        response -> warning, UnaryOperator.identity());
+                        response -> warning,
+                        UnaryOperator.identity());
         return retried.success() ? retried : failure;
     }
 
@@ -75,13 +86,14 @@ private static ProbeOrHookResult retryInHttp(HttpUrl url, Map<String, List<Strin
             HttpUrl url,
             Map<String, List<String>> headers,
             Duration timeout,
-            Function<HttpProbeClient.Response, ProbeOrHookResult> judge, UnaryOperator<ProbeOrHookResult> ifNotHttps) {
+            Function<HttpProbeClient.Response, ProbeOrHookResult> judge,
+            UnaryOperator<ProbeOrHookResult> ifNotHttps) {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             return judge.apply(followRedirects(url, headers, deadline));
         } catch (HttpProbeClient.NotHttpsException e) {
-return ifNotHttps.apply(failure(url, String.valueOf(e.getMessage())));
-} catch (SocketTimeoutException e) {
+            return ifNotHttps.apply(failure(url, String.valueOf(e.getMessage())));
+        } catch (SocketTimeoutException e) {
             return failure(
                     url,
                     "context deadline exceeded (Client.Timeout exceeded while awaiting headers)");

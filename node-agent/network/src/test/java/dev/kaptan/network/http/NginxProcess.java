@@ -34,10 +34,7 @@ public record NginxProcess(Process process, int port) implements AutoCloseable {
         int port = FreePort.any();
         Files.writeString(
                 directory.resolve("nginx.conf"), CONFIGURATION.formatted(servers.apply(port)));
-        var program =
-                Path.of(
-                        ExternalCommand.TOOLS,
-                        "nginx");
+        var program = Path.of(ExternalCommand.TOOLS, "nginx");
         assertThat(program).as("run tools/install-test-tools").isExecutable();
         var process =
                 new ProcessBuilder(
