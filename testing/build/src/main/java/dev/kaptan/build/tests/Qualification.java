@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The program behind {@code tools/qualify} (ADR 132). */
 public final class Qualification {
@@ -28,18 +29,22 @@ public final class Qualification {
             Usage: tools/qualify [OPTION]... [SHARD]...
             Runs each shard that has not passed on these sources, and records its result.
             A SHARD is a name or a pattern, such as 'nightly/*'. The default is all of them.
+            The shard upstream/conformance does not run here: see --conformance.
 
               --list         Print the state of the shards, and run none
               --record=FILE  The record (default: testing/qualification.tsv)
               --minutes=N    Start no shard that may end after N minutes
               --rotate=N     Run only number N, in a cycle, of those that last passed within --minutes
+              --conformance=FILE,...
+                             Record the JUnit reports of upstream's conformance suite, which you have
+                             run on a build of these sources. Give them in the order of their runs
 
             The exit code is 0 if the selected shards have passed, 1 if one has failed,
             2 for an error in the arguments or the checkout, and 3 if some have not run yet.
             """;
 
     private static final Pattern OPTION =
-            Pattern.compile("--(list|help|record=.+|(minutes|rotate)=\\d{1,9})");
+            Pattern.compile("--(list|help|(record|conformance)=.+|(minutes|rotate)=\\d{1,9})");
 
     private final Path root;
     private final Map<String, String> options = new HashMap<>();
@@ -51,7 +56,10 @@ public final class Qualification {
     Qualification(Path root, List<String> arguments, PrintStream out) throws IOException {
         for (var argument : arguments) {
             if (OPTION.matcher(argument).matches()) {
-                options.put(argument.replaceFirst("=.*", ""), argument.replaceFirst("[^=]*=?", ""));
+                var name = argument.replaceFirst("=.*", "");
+                if (options.put(name, argument.replaceFirst("[^=]*=?", "")) != null) {
+                    throw new IllegalArgumentException(name + " is given twice\n" + USAGE);
+                }
             } else if (argument.startsWith("-")) {
                 throw new IllegalArgumentException("invalid option " + argument + "\n" + USAGE);
             } else {
@@ -96,6 +104,9 @@ public final class Qualification {
             out.print(USAGE);
             return 0;
         }
+        if (options.containsKey("--conformance")) {
+            return recordConformance(options.getOrDefault("--conformance", ""));
+        }
         var budget =
                 Duration.ofMinutes(
                         Integer.parseInt(
@@ -109,14 +120,24 @@ public final class Qualification {
         return report(shards, sources);
     }
 
+    private int recordConformance(String files) throws IOException, InterruptedException {
+        var runs = ConformanceRuns.read(Stream.of(files.split(",", -1)).map(Path::of).toList());
+        var sources = SourceHash.of(root, record.file());
+        record.add(runs.entry(sources, Instant.now()));
+        return report(List.of(ConformanceRuns.SHARD), sources);
+    }
+
     private List<Shard> select() throws IOException {
         var catalog = new TestCatalog(root);
         if (!catalog.problems().isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", catalog.problems()));
         }
         var all =
-                Shard.plan(
-                        Files.readAllLines(root.resolve("testing/shards.txt")), catalog.classes());
+                new ArrayList<>(
+                        Shard.plan(
+                                Files.readAllLines(root.resolve("testing/shards.txt")),
+                                catalog.classes()));
+        all.add(ConformanceRuns.SHARD);
         var selected = new LinkedHashSet<Shard>();
         for (var pattern : patterns.isEmpty() ? List.of("**") : patterns) {
             var matching =
@@ -173,7 +194,8 @@ public final class Qualification {
                     StandardOpenOption.APPEND); // fails early
             var deadline = Instant.now().plus(budget);
             for (var shard : leastRecentFirst(shards)) {
-                if (!qualifies(record.history(shard, sources))
+                if (!shard.equals(ConformanceRuns.SHARD)
+                        && !qualifies(record.history(shard, sources))
                         && Instant.now().plus(expectedTime(shard)).isBefore(deadline)) {
                     runShard(shard, sources);
                 }

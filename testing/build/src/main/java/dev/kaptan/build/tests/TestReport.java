@@ -87,15 +87,7 @@ public record TestReport(List<Result> results) {
     private static List<Result> parse(File file) throws IOException {
         var type = file.getName().replaceAll("^TEST-|(\\$.*)?\\.xml$", "");
         try {
-            var tests =
-                    children(
-                                    DocumentBuilderFactory.newInstance()
-                                            .newDocumentBuilder()
-                                            .parse(file)
-                                            .getDocumentElement(),
-                                    "testcase")
-                            .map(test -> result(type, test))
-                            .toList();
+            var tests = children(root(file), "testcase").map(test -> result(type, test)).toList();
             // That is all that an assumption in @BeforeAll leaves.
             return tests.isEmpty()
                     ? List.of(
@@ -109,6 +101,13 @@ public record TestReport(List<Result> results) {
                             Status.FAILED,
                             "its report is incomplete: " + e.getMessage()));
         }
+    }
+
+    static Element root(File file) throws IOException, SAXException, ParserConfigurationException {
+        return DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(file)
+                .getDocumentElement();
     }
 
     private static Result result(String type, Element test) {
@@ -135,7 +134,7 @@ public record TestReport(List<Result> results) {
                 reason);
     }
 
-    private static Stream<Element> children(Element parent, String tag) {
+    static Stream<Element> children(Element parent, String tag) {
         var nodes = parent.getElementsByTagName(tag);
         return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i));
     }

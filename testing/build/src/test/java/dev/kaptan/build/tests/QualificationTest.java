@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -62,13 +63,19 @@ class QualificationTest {
         checkout.run("git init -q && chmod +x tools/maven");
     }
 
-    /** Returns the exit code and the classes that have run. */
+    /** Returns the exit code and the classes that have run. Selects only their shards. */
     private String qualify(String... arguments) throws Exception {
+        var all = new ArrayList<>(List.of(arguments));
+        if (all.stream().allMatch(argument -> argument.startsWith("-"))) {
+            all.add("verify/*");
+        }
+        return run(all);
+    }
+
+    private String run(List<String> arguments) throws Exception {
         var runs = checkout.write("target/runs", "");
         output.reset();
-        int code =
-                new Qualification(checkout.root(), List.of(arguments), new PrintStream(output))
-                        .run();
+        int code = new Qualification(checkout.root(), arguments, new PrintStream(output)).run();
         return code + ":" + Files.readString(runs);
     }
 
@@ -152,9 +159,27 @@ class QualificationTest {
     }
 
     @Test
+    void aReleaseAlsoNeedsTheConformanceSuiteOnTheSameCode() throws Exception {
+        var report = ConformanceRunsTest.report(directory, "passed", "passed");
+        assertThat(run(List.of())).isEqualTo("3:ABC");
+        assertThat(output.toString()).containsPattern("upstream/conformance +not run");
+
+        assertThat(run(List.of("--conformance=" + report))).isEqualTo("0:");
+        checkout.run("git add . && git -c user.name=a -c user.email=a@b commit -qm record");
+        assertThat(run(List.of("--list"))).isEqualTo("0:");
+        checkout.write("README.md", "changed");
+        assertThat(run(List.of())).isEqualTo("0:C");
+
+        checkout.write("pom.xml", "<version>2</version><module>m</module>");
+        assertThat(run(List.of())).isEqualTo("3:ABC");
+    }
+
+    @Test
     void mistakesAreRefused() throws Exception {
         assertThatThrownBy(() -> qualify("verfy/*")).hasMessageContaining("no shard matches");
         assertThatThrownBy(() -> qualify("--minutes=x")).hasMessageContaining("invalid option");
+        assertThatThrownBy(() -> qualify("--conformance=a", "--conformance=b"))
+                .hasMessageContaining("given twice");
         checkout.write("testing/shards.txt", "verify/all m/[AB]Test");
         assertThatThrownBy(this::qualify).hasMessageContaining("add the verify tests of p.CTest");
     }
