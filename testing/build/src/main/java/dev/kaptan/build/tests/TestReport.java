@@ -104,10 +104,12 @@ public record TestReport(List<Result> results) {
     }
 
     static Element root(File file) throws IOException, SAXException, ParserConfigurationException {
-        return DocumentBuilderFactory.newInstance()
-                .newDocumentBuilder()
-                .parse(file)
-                .getDocumentElement();
+        var factory = DocumentBuilderFactory.newInstance();
+        factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+        // The escaped characters of the logs in a report count as entities.
+        factory.setAttribute("jdk.xml.maxGeneralEntitySizeLimit", "0");
+        factory.setAttribute("jdk.xml.totalEntitySizeLimit", "0");
+        return factory.newDocumentBuilder().parse(file).getDocumentElement();
     }
 
     private static Result result(String type, Element test) {

@@ -39,9 +39,10 @@ class ConformanceRunsTest {
                   <testcase name="[SynchronizedBeforeSuite]" status="passed"/>
                   <testcase name="[It] another test" status="skipped"><skipped/></testcase>
                   %s
+                  <system-err>%s</system-err>
                 </testsuite></testsuites>
                 """
-                        .formatted(tests));
+                        .formatted(tests, "&gt;".repeat(200_000)));
     }
 
     @ParameterizedTest
