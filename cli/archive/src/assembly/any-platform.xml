@@ -16,6 +16,7 @@
       <directory>../target/kaptan</directory>
       <outputDirectory/>
       <includes>
+        <include>image/jvm.options</include>
         <include>lib/*.jar</include>
         <include>postgresql/*.jar</include>
       </includes>
@@ -26,14 +27,8 @@
     <file>
       <source>../../Dockerfile</source>
     </file>
-    <file>
-      <source>../../README.md</source>
-    </file>
-    <file>
-      <source>../../CHANGELOG.md</source>
-    </file>
-    <file>
-      <source>../../LICENSE</source>
-    </file>
   </files>
+  <componentDescriptors>
+    <componentDescriptor>notices.xml</componentDescriptor>
+  </componentDescriptors>
 </assembly>

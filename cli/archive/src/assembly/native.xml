@@ -16,14 +16,8 @@
       </includes>
       <fileMode>0755</fileMode>
     </fileSet>
-    <fileSet>
-      <directory>../..</directory>
-      <outputDirectory/>
-      <includes>
-        <include>README.md</include>
-        <include>CHANGELOG.md</include>
-        <include>LICENSE</include>
-      </includes>
-    </fileSet>
   </fileSets>
+  <componentDescriptors>
+    <componentDescriptor>notices.xml</componentDescriptor>
+  </componentDescriptors>
 </assembly>

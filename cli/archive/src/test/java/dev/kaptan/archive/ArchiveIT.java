@@ -139,6 +139,31 @@ class ArchiveIT {
     }
 
     @Test
+    void theArchiveHasTheFilesThatTheServiceImageNeeds() throws Exception {
+        unpack(NAME + ".tar.gz");
+        assertThat(directory.resolve("my tools/" + NAME + "/image").toFile().list())
+                .contains("jvm.options", "service-entrypoint");
+    }
+
+    @Test
+    void theNoticesListEveryLibraryAndIncludeTheirFiles() throws Exception {
+        unpack(NAME + ".tar.gz");
+        var notices = directory.resolve("my tools/" + NAME + "/third-party");
+        var libraries =
+                JsonMapper.shared()
+                        .readTree(TARGET.resolve(NAME + ".cdx.json"))
+                        .path("components")
+                        .valueStream()
+                        .map(each ->
+                                each.path("group").asString() + ":" + each.path("name").asString())
+                        .filter(name -> !name.startsWith("dev.kaptan:"))
+                        .map(name -> "\n" + name + ":")
+                        .toList();
+        assertThat(notices.resolve("THIRD-PARTY.txt")).content().contains(libraries);
+        assertThat(notices.resolve("org.apache.ratis/ratis-server/META-INF/NOTICE")).exists();
+    }
+
+    @Test
     void theBillOfMaterialsListsEveryLibrary() throws Exception {
         var bom = JsonMapper.shared().readTree(TARGET.resolve(NAME + ".cdx.json"));
         var listed =

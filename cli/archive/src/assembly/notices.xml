@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
+  <files>
+    <file>
+      <source>../../README.md</source>
+    </file>
+    <file>
+      <source>../../CHANGELOG.md</source>
+    </file>
+    <file>
+      <source>../../LICENSE</source>
+    </file>
+    <file>
+      <source>target/THIRD-PARTY.txt</source>
+      <outputDirectory>third-party</outputDirectory>
+    </file>
+  </files>
+  <!-- The native executable has no jars in which a user could find these. -->
+  <dependencySets>
+    <dependencySet>
+      <outputDirectory>third-party/${artifact.groupId}/${artifact.artifactId}</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>dev.kaptan:*</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>%regex[(?i)(.*/)?[^/]*(licen[cs]e|notice|copying)[^/]*]</include>
+        </includes>
+        <excludes>
+          <exclude>**/*.class</exclude>
+        </excludes>
+      </unpackOptions>
+    </dependencySet>
+  </dependencySets>
+</component>
