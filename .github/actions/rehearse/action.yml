@@ -24,7 +24,7 @@ runs:
     - id: job
       shell: bash
       run: echo "java-home=${JAVA_HOME:-}" >>"$GITHUB_OUTPUT"
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
       with:
         distribution: temurin
         java-version: 25
@@ -33,6 +33,8 @@ runs:
       shell: bash
       run: '"$GITHUB_ACTION_PATH/rehearse"'
       env:
+        ACTION_REPOSITORY: ${{ github.action_repository }}
+        ACTION_REF: ${{ github.action_ref }}
         JOB_JAVA_HOME: ${{ steps.job.outputs.java-home }}
         INPUT_PATH: ${{ inputs.path }}
         INPUT_SINCE: ${{ inputs.since }}

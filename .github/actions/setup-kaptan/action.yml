@@ -1,5 +1,5 @@
 name: Set up Kaptan
-description: Builds the kaptan command of this revision, puts it on the PATH and starts a cluster
+description: Installs the kaptan command of this revision, puts it on the PATH and starts a cluster
 
 inputs:
   config:
@@ -31,7 +31,7 @@ runs:
       shell: bash
       run: echo "java-home=${JAVA_HOME:-}" >>"$GITHUB_OUTPUT"
     - id: java
-      uses: actions/setup-java@v5
+      uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
       with:
         distribution: temurin
         java-version: 25
@@ -40,6 +40,8 @@ runs:
       shell: bash
       run: '"$GITHUB_ACTION_PATH/up"'
       env:
+        ACTION_REPOSITORY: ${{ github.action_repository }}
+        ACTION_REF: ${{ github.action_ref }}
         JOB_JAVA_HOME: ${{ steps.job.outputs.java-home }}
         INPUT_CONFIG: ${{ inputs.config }}
         INPUT_ENGINE: ${{ inputs.engine }}

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Runs {@code install.sh} on small releases whose command prints its form and its arguments. */
 class InstallScriptIT {
@@ -84,6 +85,40 @@ class InstallScriptIT {
         assertThat(sh("rm 1.0.0/SHA256SUMS; install --from 1.0.0/kaptan-1.0.0.tar.gz"))
                 .contains("cannot get 1.0.0/SHA256SUMS", "exit 1");
         assertThat(directory.resolve("my tools")).doesNotExist();
+    }
+
+    @Test
+    void keepsTheInstalledReleaseIfTheNewOneHasAWrongChecksum() throws Exception {
+        sh("install --from 1.0.0; release 2.0.0 ''; echo >>2.0.0/kaptan-2.0.0.tar.gz");
+        assertThat(sh("install --from 2.0.0 restart"))
+                .contains("has the checksum", "exit 1")
+                .doesNotContain("ran ");
+        assertThat(sh("'my tools/bin/kaptan' up")).isEqualTo("ran 1.0.0: up\n");
+        assertThat(directory.resolve("my tools/lib/kaptan").toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void theActionsInstallTheReleaseOfTheirRevisionOrElseUseTheCheckout() throws Exception {
+        sh(
+                """
+                git init -q owner/kaptan && cd owner/kaptan
+                git config user.name a && git config user.email a@b
+                git commit -q --allow-empty -m release && git tag -a -m release v1.0.0
+                git commit -q --allow-empty -m unpublished && git tag v2.0.0
+                mkdir -p releases/download && cp -R ../../1.0.0 releases/download/v1.0.0
+                """);
+        var action =
+                "GITHUB_SERVER_URL=$PWD ACTION_REPOSITORY=owner/kaptan RUNNER_TEMP=$(mktemp -d"
+                        + " \"$PWD/XXXXXX\") ACTION_REF=%s"
+                        + " \"${SCRIPT%%/*}/../../../.github/actions/install\" 2>/dev/null";
+        for (var released : List.of("v1.0.0", "$(git -C owner/kaptan rev-parse HEAD~)")) {
+            assertThat(sh("\"$(" + action.formatted(released) + ")\" up"))
+                    .isEqualTo("ran 1.0.0: up\n");
+        }
+        for (var other : List.of("", "main", "v2.0.0")) {
+            assertThat(Path.of(sh(action.formatted(other)).strip()).toRealPath())
+                    .isEqualTo(Path.of("../../kaptan").toRealPath());
+        }
     }
 
     @Test
