@@ -8,7 +8,7 @@ updates:
       minor:
         update-types: [minor, patch]
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/*]
     schedule:
       interval: monthly
   - package-ecosystem: npm

@@ -24,13 +24,13 @@ jobs:
     env:
       RECORD: target/qualification.tsv
     steps:
-      - uses: actions/checkout@v5
-      - uses: graalvm/setup-graalvm@v1
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: graalvm/setup-graalvm@0def53c0fd8534bc13416c9469f5be45265824fd # v1.6.3
         with:
           distribution: graalvm-community
           java-version: 25
           set-java-home: ${{ matrix.group == 'executable' }}
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         with:
           path: ${{ env.RECORD }}
           key: qualify-${{ matrix.group }}-${{ github.run_id }}-${{ github.run_attempt }}
@@ -40,12 +40,12 @@ jobs:
       - if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .
       - if: always()
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         with:
           path: ${{ env.RECORD }}
           key: qualify-${{ matrix.group }}-${{ github.run_id }}-${{ github.run_attempt }}
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: qualify-${{ matrix.group }}
           path: target/qualif*
