@@ -8,29 +8,28 @@ permissions:
   contents: read
 
 jobs:
-  archives:
+  # tools/release checks this too, but only after the executables are built.
+  qualified:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
-          cache: maven
-      - run: mvn -B -ntp -P archive verify
-      - uses: actions/upload-artifact@v4
-        with:
-          name: java
-          path: cli/archive/target/kaptan-*
-          if-no-files-found: error
+      - name: The tag is the version of pom.xml
+        run: grep -xF "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
+      - run: tools/qualify --list
 
   # The executable needs the C library of its builder or a newer one, so these are the oldest runners.
   linux:
+    needs: qualified
     uses: ./.github/workflows/native.yml
     with: {runner: ubuntu-22.04, name: linux-amd64}
 
   linux-arm:
+    needs: qualified
     uses: ./.github/workflows/native.yml
     with: {runner: ubuntu-22.04-arm, name: linux-aarch64}
 
@@ -52,27 +51,40 @@ jobs:
 
   # It waits for the experimental platforms, but does not need them to succeed.
   publish:
-    needs: [archives, linux, linux-arm, macos]
-    if: ${{ !cancelled() && needs.archives.result == 'success' && needs.linux.result == 'success' }}
+    needs: [linux, linux-arm, macos]
+    if: ${{ !cancelled() && needs.linux.result == 'success' }}
     runs-on: ubuntu-24.04
+    timeout-minutes: 120
     permissions:
       contents: write
+      packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
-          fetch-depth: 0
-      - uses: actions/download-artifact@v5
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
-          path: target/archives
-      # install.sh finds the archives by this list.
-      - run: |
-          for file in */kaptan-*; do (cd "${file%/*}" && sha256sum "${file##*/}"); done >SHA256SUMS
-        working-directory: target/archives
-      - id: version
-        run: echo "version=${GITHUB_REF_NAME#v}" >>"$GITHUB_OUTPUT"
-      - uses: jreleaser/release-action@v2
+          distribution: temurin
+          java-version: 25
+      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
         with:
-          arguments: full-release --config-file .github/jreleaser.yml --basedir .
+          path: target/executables
+          merge-multiple: true
+      # Helm reads Docker's credentials too.
+      - name: Import the key and log in to the registry
+        run: |
+          gpg --batch --import <<<"$GPG_PRIVATE_KEY"
+          registry=${REGISTRY,,}
+          docker login "${registry%%/*}" --username "$REGISTRY_USERNAME" --password-stdin <<<"$REGISTRY_PASSWORD"
+          echo "REGISTRY=$registry" >>"$GITHUB_ENV"
         env:
-          JRELEASER_PROJECT_VERSION: ${{ steps.version.outputs.version }}
-          JRELEASER_GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          GPG_PRIVATE_KEY: ${{ secrets.GPG_PRIVATE_KEY }}
+          REGISTRY: ${{ vars.REGISTRY || format('ghcr.io/{0}', github.repository_owner) }}
+          REGISTRY_USERNAME: ${{ vars.REGISTRY && secrets.REGISTRY_USERNAME || !vars.REGISTRY && github.actor }}
+          REGISTRY_PASSWORD: ${{ vars.REGISTRY && secrets.REGISTRY_PASSWORD || !vars.REGISTRY && github.token }}
+      - run: tools/release --publish --executables=target/executables --registry="$REGISTRY" --sources="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+        env:
+          MAVEN_GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
+          CENTRAL_USERNAME: ${{ secrets.CENTRAL_USERNAME }}
+          CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}
+          GH_TOKEN: ${{ github.token }}
