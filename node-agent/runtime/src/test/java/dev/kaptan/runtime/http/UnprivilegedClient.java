@@ -43,7 +43,7 @@ final class UnprivilegedClient {
                 List.of(
                         UnprivilegedClient.class,
                         EngineHttpClient.class,
-UserException.class,
+                        UserException.class,
                         DockerHttpClient.class,
                         JsonMapper.class,
                         JsonFactory.class,

@@ -1,8 +1,8 @@
 package dev.kaptan.state.ratis;
-import dev.kaptan.helpers.time.Deadline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.apache.ratis.protocol.RaftPeerId;
