@@ -22,12 +22,14 @@ public record ExternalCommand(
     /** The exit code and output of a command. */
     public record Result(int exitCode, String output, String errors) {
 
-/** No input of any test may make the command report a bug, whatever else the test expects. */
-public Result {
-if (errors.contains("this is a bug in Kaptan")) {
-throw new AssertionError(errors);
-}
-}
+        /**
+         * No input of any test may make the command report a bug, whatever else the test expects.
+         */
+        public Result {
+            if (errors.contains("this is a bug in Kaptan")) {
+                throw new AssertionError(errors);
+            }
+        }
 
         /** Returns the output, or fails the test if the exit code is not zero. */
         public String orThrow() {

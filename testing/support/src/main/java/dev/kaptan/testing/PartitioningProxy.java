@@ -71,13 +71,17 @@ public final class PartitioningProxy implements Closeable {
     private void copy(Socket from, Socket to, int opened) {
         var buffer = new byte[8192];
         try {
-            to.setTcpNoDelay(true);
-            int count;
-            while ((count = from.getInputStream().read(buffer)) > 0 && period.get() == opened) {
-                to.getOutputStream().write(buffer, 0, count);
-            }
-            if (period.get() == opened) {
-                to.close();
+            try {
+                to.setTcpNoDelay(true);
+                int count;
+                while ((count = from.getInputStream().read(buffer)) > 0 && period.get() == opened) {
+                    to.getOutputStream().write(buffer, 0, count);
+                }
+            } finally {
+                if (period.get() == opened) {
+                    to.close(); // also after a reset, or the other side would never learn of it
+                    from.close();
+                }
             }
         } catch (IOException closed) {
             // The other direction ends too.
