@@ -1,12 +1,13 @@
 package dev.kaptan.cli.envtest;
 
+import dev.kaptan.helpers.net.Urls;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
@@ -32,7 +33,7 @@ public final class EtcdStub {
             System.err.println("etcd (Kaptan): --listen-client-urls must be an http URL");
             System.exit(2);
         }
-        int port = URI.create(url.group(1)).getPort();
+        int port = Urls.parse(url.group(1)).getPort();
         try (var server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
             while (true) {
                 respond(server.accept());

@@ -6,6 +6,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -104,7 +104,7 @@ final class OidcClient {
             var found =
                     send(
                             PROXIES.request(
-                                            URI.create(
+                                            Urls.parse(
                                                     issuer.replaceFirst("/$", "")
                                                             + "/.well-known/openid-configuration"))
                                     .build());
@@ -131,7 +131,7 @@ final class OidcClient {
             form.put("client_secret", secret);
         }
         return send(
-                PROXIES.request(URI.create(endpoint(endpoint)))
+                PROXIES.request(Urls.parse(endpoint(endpoint)))
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(HttpRequest.BodyPublishers.ofString(encode(form)))
                         .build());

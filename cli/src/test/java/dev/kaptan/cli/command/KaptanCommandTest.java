@@ -7,6 +7,7 @@ import dev.kaptan.standalone.admin.ClusterAccess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,6 +77,23 @@ class KaptanCommandTest {
                         "login",
                         "rehearse",
                         "version");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "status --endpoints",
+                "migrate-state --to=a:1 --from",
+                "login --client-id=a --issuer-url"
+            })
+    void aMalformedUrlIsTheUsersMistake(String command) {
+        var arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.add("https://a b");
+
+        var result = CommandUnderTest.run(arguments);
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.errors()).contains("'https://a b");
     }
 
     @Test

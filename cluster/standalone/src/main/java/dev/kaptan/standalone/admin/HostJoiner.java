@@ -3,6 +3,7 @@ package dev.kaptan.standalone.admin;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.KaptanVersion;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
 import dev.kaptan.standalone.config.ClusterFlags;
@@ -36,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -157,13 +157,8 @@ public record HostJoiner(
 
     private static URI address(String server) {
         var text = server.contains("://") ? server : "https://" + server;
-        URI uri;
-        try {
-            uri = new URI(text);
-        } catch (URISyntaxException invalid) {
-            uri = null;
-        }
-        if (uri == null || !"https".equals(uri.getScheme()) || uri.getHost() == null) {
+        var uri = Urls.parse(text);
+        if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
             throw new UserException(
                     "SERVER must be host:port, such as 192.0.2.1:6443, not " + server);
         }

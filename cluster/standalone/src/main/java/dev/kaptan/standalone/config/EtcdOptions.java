@@ -1,13 +1,13 @@
 package dev.kaptan.standalone.config;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.URI;
 import java.util.stream.Stream;
 
 /** Options for an external etcd, with kube-apiserver's flag names. */
@@ -29,6 +29,6 @@ public final class EtcdOptions {
             return null;
         }
         return StoreEndpoints.of(
-                Stream.of(servers.split(",")).map(URI::create).toList(), ca, certificate, key);
+                Stream.of(servers.split(",")).map(Urls::parse).toList(), ca, certificate, key);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.runtime.embedded.RegistrySettings;
 import dev.kaptan.runtime.embedded.RegistrySettings.ClientCertificate;
 import dev.kaptan.runtime.embedded.RegistrySettings.Host;
@@ -63,7 +64,7 @@ public record RegistriesFile(Path dataDirectory) {
             var pair = item.split("=", 2);
             mirrors.merge(
                     pair[0],
-                    List.of(URI.create(pair[1])),
+                    List.of(Urls.parse(pair[1])),
                     (first, next) -> Stream.concat(first.stream(), next.stream()).toList());
         }
         return new RegistrySettings(mirrors, file.hosts());
@@ -95,7 +96,7 @@ public record RegistriesFile(Path dataDirectory) {
         }
         return endpoints.stream()
                 .map(String::valueOf)
-                .map(each -> URI.create(each.contains("://") ? each : "https://" + each))
+                .map(each -> Urls.parse(each.contains("://") ? each : "https://" + each))
                 .toList();
     }
 

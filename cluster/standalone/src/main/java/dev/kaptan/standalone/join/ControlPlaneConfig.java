@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.join;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ public record ControlPlaneConfig(
     static List<URI> uris(String text) {
         return Arrays.stream(text.split(","))
                 .filter(each -> !each.isBlank())
-                .map(URI::create)
+                .map(Urls::parse)
                 .toList();
     }
 
@@ -120,7 +121,7 @@ public record ControlPlaneConfig(
      */
     public ControlPlaneConfig expectingOthers(int statePort) {
         return others.isEmpty()
-                ? joined(List.of(URI.create("https://" + address + ":" + statePort)))
+                ? joined(List.of(Urls.parse("https://" + address + ":" + statePort)))
                 : this;
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.run;
 
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.relay.ApiServerRelay;
@@ -56,8 +57,8 @@ public final class ApiServerDiscovery implements AutoCloseable {
     public static List<URI> readSaved(Path dataDirectory, String joinServer) throws IOException {
         var file = file(dataDirectory);
         return Files.exists(file)
-                ? Files.readAllLines(file).stream().map(URI::create).toList()
-                : List.of(URI.create(joinServer));
+                ? Files.readAllLines(file).stream().map(Urls::parse).toList()
+                : List.of(Urls.parse(joinServer));
     }
 
     /** Keeps the relay's server list in sync with the cluster's API servers until closed. */
@@ -128,7 +129,7 @@ public final class ApiServerDiscovery implements AutoCloseable {
         return slice.getEndpoints().stream()
                 .flatMap(each -> each.getAddresses().stream())
                 .filter(each -> !each.startsWith("127."))
-                .map(each -> URI.create("https://" + each + ":" + port))
+                .map(each -> Urls.parse("https://" + each + ":" + port))
                 .toList();
     }
 

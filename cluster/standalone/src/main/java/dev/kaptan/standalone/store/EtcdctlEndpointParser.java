@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.store;
 
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class EtcdctlEndpointParser {
     static List<URI> of(List<String> endpoints, boolean secure) {
         var scheme = secure ? "https://" : "http://";
         return endpoints.stream()
-                .map(word -> URI.create(word.contains("://") ? word : scheme + word))
+                .map(word -> Urls.parse(word.contains("://") ? word : scheme + word))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -63,7 +64,7 @@ public record StoreEndpointsFile(Path dataDirectory) {
                         .collect(Collectors.toMap(each -> each[0], each -> each[1]));
         var uris =
                 Arrays.stream(values.getOrDefault(ENDPOINTS, "").split(","))
-                        .map(URI::create)
+                        .map(Urls::parse)
                         .toList();
         return StoreEndpoints.of(
                 uris, file(values, CA), file(values, CERTIFICATE), file(values, KEY));

@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.kubernetes;
 
-
 /** The Deployments that benchmarks use. */
 public final class BenchmarkDeployments {
 
