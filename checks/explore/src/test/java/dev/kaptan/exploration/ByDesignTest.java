@@ -110,7 +110,7 @@ class ByDesignTest {
                                         .formatted(
                                                 retagged ? run.size() : 0,
                                                 policies.computeIfAbsent(
-                                                        run.number, _ -> run.size()))))
+                                                        run.number, any -> run.size()))))
                         .checker("level-triggered");
 
         assertThat(SeededRuns.explore(checker).getFirst().outcome().getClass().getSimpleName())
