@@ -237,7 +237,8 @@ class DockerDesktopIT {
 
         assertThat(succeed("kaptan kubectl get configmap kept -o name")).contains("kept");
         assertThat(succeed("kaptan list")).contains("running", ":" + apiPort);
-        assertThat(fail("kaptan image load missing.tar")).contains("missing.tar: no such file");
+        assertThat(fail("kaptan image load missing.tar"))
+                .contains("missing.tar: it is neither a file nor an image");
         assertThat(fail("kaptan token create"))
                 .contains("does not apply to a cluster in a container");
     }
