@@ -1,0 +1,55 @@
+package dev.kaptan.standalone.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.install.Installation;
+import dev.kaptan.testing.Polling;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executors;
+
+@Timeout(60)
+class ControlRequestQueueTest {
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @TempDir Path directory;
+
+    @Test
+    void aCommandWaitsForAnEarlierRequestAndSaysWhy() throws Exception {
+        var cluster = new ClusterHandle(new Installation(directory, null), directory);
+        try (var queue = ControlRequestQueue.listen(cluster.layout(), Map.of());
+                var threads = Executors.newSingleThreadExecutor()) {
+            var command =
+                    threads.submit(() -> {
+                        cluster.awaitRequests(new PrintStream(printed, true, UTF_8));
+                        return null;
+                    });
+            var request = queue.await(Duration.ofMinutes(1));
+            Polling.await("the reason").until(() -> printed.size() > 0);
+            assertThat(command).isNotDone();
+            request.succeed("");
+            command.get();
+        }
+        assertThat(printed.toString(UTF_8))
+                .isEqualTo("Waiting until Kaptan has saved or loaded a snapshot.\n");
+    }
+
+    @Test
+    void aCommandDoesNotWaitForAClusterThatHasExited() throws InterruptedException {
+        new ClusterHandle(new Installation(directory, null), directory)
+                .awaitRequests(new PrintStream(printed, true, UTF_8));
+
+        assertThat(printed.size()).isZero();
+    }
+}
