@@ -11,7 +11,6 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,35 +42,37 @@ final class MissingSecrets {
                         .filter(NOT_FOUND.asPredicate())
                         .filter(line -> line.toLowerCase(Locale.ROOT).contains("secret"))
                         .toList();
+        var inCluster = objects.stream().flatMap(each -> references(each.path("spec"))).toList();
         var secrets = new LinkedHashMap<List<String>, ObjectNode>();
         for (var sample : samples) {
-            references(sample.object().path("spec"))
-                    .forEach(reference -> {
-                        var word =
-                                Pattern.compile(
-                                        "(?<![\\w.-])"
-                                                + Pattern.quote(reference.name())
-                                                + "(?![\\w-])");
-                        var own = Json.text(reference.fields(), "namespace");
-                        var namespace = own.isEmpty() ? sample.namespace() : own;
-                        if (!namespace.isEmpty()
-                                && complaints.stream().anyMatch(word.asPredicate())) {
-                            var secret =
+            for (var reference : references(sample.object().path("spec")).toList()) {
+                var name = reference.name();
+                var own = Json.text(reference.fields(), "namespace");
+                var namespace = own.isEmpty() ? sample.namespace() : own;
+                if (!namespace.isEmpty() && isNamed(name, complaints)) {
+                    var data =
+                            Json.ensureObject(
                                     secrets.computeIfAbsent(
-                                            List.of(namespace, reference.name()),
-                                            id -> secret(namespace, reference.name()));
-                            Stream.of(
-                                            USUAL_KEYS.stream(),
-                                            reference.keys(),
-                                            keysIn(objects, reference.name()))
-                                    .flatMap(Function.identity())
-                                    .forEach(key ->
-                                            Json.ensureObject(secret, "stringData")
-                                                    .put(key, "placeholder"));
-                        }
-                    });
+                                            List.of(namespace, name),
+                                            id -> secret(namespace, name)),
+                                    "stringData");
+                    Stream.concat(
+                                    USUAL_KEYS.stream(),
+                                    Stream.concat(Stream.of(reference), inCluster.stream())
+                                            .filter(each -> each.name().equals(name))
+                                            .flatMap(Reference::keys))
+                            .forEach(key -> data.put(key, "placeholder"));
+                }
+            }
         }
         return List.copyOf(secrets.values());
+    }
+
+    private static boolean isNamed(String name, List<String> lines) {
+        return lines.stream()
+                .anyMatch(
+                        Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-])")
+                                .asPredicate());
     }
 
     /**
@@ -100,13 +101,6 @@ final class MissingSecrets {
                                                 each.getValue()))
                         .filter(each -> each.name().matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?"));
         return Stream.concat(own, node.valueStream().flatMap(MissingSecrets::references));
-    }
-
-    private static Stream<String> keysIn(List<ObjectNode> objects, String name) {
-        return objects.stream()
-                .flatMap(each -> references(each.path("spec")))
-                .filter(each -> each.name().equals(name))
-                .flatMap(Reference::keys);
     }
 
     private static ObjectNode secret(String namespace, String name) {

@@ -208,13 +208,14 @@ public record HostJoiner(
         var launcher = new ClusterLauncher(cluster, System.out);
         var state = launcher.stateBeforeStart();
         if (state.isStopped()) {
-            var flags = new ClusterFlags(cluster.directory(), null, new TreeMap<>(settings));
-            if (!flags.saved().with(settings).isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS)) {
-                flags.settings()
-                        .put(
-                                ClusterSetting.APISERVER_ADVERTISE_ADDRESS,
-                                AdvertiseAddressChecker.ofDefaultRoute());
+            var all = new TreeMap<>(settings);
+            var saved = new ConfigFile(cluster.directory()).readIfMarked();
+            if (!saved.with(settings).isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS)) {
+                all.put(
+                        ClusterSetting.APISERVER_ADVERTISE_ADDRESS,
+                        AdvertiseAddressChecker.ofDefaultRoute());
             }
+            var flags = new ClusterFlags(cluster.directory(), null, all);
             DataDirectoryMarker.claim(cluster.directory());
             ClusterMetadata.update(cluster.directory(), metadata -> metadata.withNodeName(name));
             launcher.start(

@@ -123,7 +123,7 @@ public final class RemoteCommandSession {
 
     /**
      * Closes the session after the client has disconnected. Ansible disconnects right after its
-     * last byte, and containerd drops what it has queued for a closed connection, so input ends
+     * last byte, and a runtime may drop what it has queued for a closed connection, so input ends
      * first.
      */
     public void close() {

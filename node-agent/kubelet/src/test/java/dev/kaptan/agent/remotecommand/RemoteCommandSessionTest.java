@@ -28,7 +28,7 @@ class RemoteCommandSessionTest {
                 .isInstanceOf(JacksonException.class);
     }
 
-    /** Like containerd, it drops the input that is queued when its streams are closed. */
+    /** It drops the input that is queued when its streams are closed. */
     private static final class QueuingSession implements StreamSession {
         private final ByteArrayOutputStream queued = new ByteArrayOutputStream();
         private final CountDownLatch exited = new CountDownLatch(1);

@@ -12,11 +12,11 @@ final class ServiceRulePlanner {
 
     private ServiceRulePlanner() {}
 
-    static List<NftElementClaim> of(List<ServicePortInfo> ports) {
-        return of(ports, AddressClaims.of(null, null));
-    }
-
-    /** Like {@link #of(List)}, with the times at which the Service claimed its external IPs. */
+    /**
+     * Returns the elements of the ports of one Service.
+     *
+     * @param times those at which the Service claimed its external IPs
+     */
     static List<NftElementClaim> of(List<ServicePortInfo> ports, AddressClaims times) {
         return ports.stream().flatMap(port -> of(port, times)).distinct().toList();
     }

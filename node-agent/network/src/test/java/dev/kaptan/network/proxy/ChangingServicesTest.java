@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.plugin.cache.ObjectKey;
 
@@ -74,7 +75,8 @@ class ChangingServicesTest {
         reconciler.replace(
                 "default/s1",
                 ServiceRulePlanner.of(
-                        new ServicePortReader(SETTINGS, () -> "").of(service, slices, _ -> {})));
+                        new ServicePortReader(SETTINGS, () -> "").of(service, slices, _ -> {}),
+                        AddressClaims.of(null, null)));
         testNetwork.node.call(() -> {
             reconciler.write();
             return null;
@@ -232,7 +234,8 @@ class ChangingServicesTest {
                 "default/s2",
                 ServiceRulePlanner.of(
                         new ServicePortReader(SETTINGS, () -> "")
-                                .of(service, List.of(second.slice()), _ -> {})));
+                                .of(service, List.of(second.slice()), _ -> {}),
+                        AddressClaims.of(null, null)));
         testNetwork.node.call(() -> {
             reconciler.write();
             return null;
@@ -307,7 +310,8 @@ class ChangingServicesTest {
                         random.nextInt(4) == 0
                                 ? List.of()
                                 : ServiceRulePlanner.of(
-                                        ports.of(service, changes.slices(service), _ -> {})));
+                                        ports.of(service, changes.slices(service), _ -> {}),
+                                        AddressClaims.of(null, null)));
             }
             assertThatCode(() ->
                             testNetwork.node.call(() -> {
@@ -368,7 +372,9 @@ class ChangingServicesTest {
         testNetwork.node.call(() -> ports.allocateHostPorts(_ -> service, Set.of()));
         reconciler.replace(
                 "default/s1",
-                ServiceRulePlanner.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
+                ServiceRulePlanner.of(
+                        ports.of(service, List.of(scenario.slice()), _ -> {}),
+                        AddressClaims.of(null, null)));
         testNetwork.node.call(() -> {
             reconciler.write();
             return null;
@@ -386,7 +392,9 @@ class ChangingServicesTest {
         ports.setHostProxy(ObjectKey.of(service), null);
         reconciler.replace(
                 "default/s1",
-                ServiceRulePlanner.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
+                ServiceRulePlanner.of(
+                        ports.of(service, List.of(scenario.slice()), _ -> {}),
+                        AddressClaims.of(null, null)));
         testNetwork.node.call(() -> {
             reconciler.write();
             return null;

@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -97,7 +98,8 @@ class HostServerTrafficTest {
         for (var service : List.of(ingress, service("dns", DNS, 53))) {
             rules.replace(
                     service.getMetadata().getName(),
-                    ServiceRulePlanner.of(reader.of(service, List.of(), _ -> {})));
+                    ServiceRulePlanner.of(
+                            reader.of(service, List.of(), _ -> {}), AddressClaims.of(null, null)));
         }
         write();
     }

@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.network.policy.Packet;
 import dev.kaptan.network.policy.RandomPolicyChanges;
 import dev.kaptan.network.policy.ReferenceCluster;
@@ -324,7 +325,9 @@ class PolicyTrafficTest {
         testNetwork.node.call(() -> reader.allocateHostPorts(_ -> service, listening));
         reconciler.replace("proxy", proxy.claims(settings.bridgeAddress()));
         reconciler.replace(
-                "default/s1", ServiceRulePlanner.of(reader.of(service, List.of(), _ -> {})));
+                "default/s1",
+                ServiceRulePlanner.of(
+                        reader.of(service, List.of(), _ -> {}), AddressClaims.of(null, null)));
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.AddressClaims;
+
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -59,7 +61,9 @@ class ServicePlanTest {
     private final Map<Service, List<EndpointSlice>> services = new HashMap<>();
 
     private List<NftElementClaim> claims(Service service, List<EndpointSlice> slices) {
-        return ServiceRulePlanner.of(ports.of(service, slices, _ -> {})).stream()
+        return ServiceRulePlanner.of(
+                        ports.of(service, slices, _ -> {}), AddressClaims.of(null, null))
+                .stream()
                 .map(claim -> claim.since(service.getMetadata().getCreationTimestamp()))
                 .toList();
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.AddressClaims;
+
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.SessionAffinityConfig;
@@ -41,7 +43,8 @@ record ServiceScenario(int number, String setUp) {
     List<NftElementClaim> claims(TestFamily family, ProxySettings settings) {
         return ServiceRulePlanner.of(
                 new ServicePortReader(settings, () -> "")
-                        .of(family.of(service()), List.of(family.of(slice())), _ -> {}));
+                        .of(family.of(service()), List.of(family.of(slice())), _ -> {}),
+                AddressClaims.of(null, null));
     }
 
     Service service() {
