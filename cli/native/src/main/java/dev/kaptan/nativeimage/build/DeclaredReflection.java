@@ -132,6 +132,8 @@ public final class DeclaredReflection {
         } else if (inherits(type, "websocket.api.Session$Listener")) {
             registry.inspect(type);
             methods(type, method -> method.getName().startsWith("onWebSocket"));
+        } else if (inherits(type, "websocket.core.messages.MessageSink")) {
+            construct(type); // Jetty chooses one by the methods of a listener
         } else if (inherits(type, "type.TypeReference")) {
             bind(type.getGenericSuperclass());
         } else if (ours && (type.isRecord() || type.isEnum() || isAnnotated(type, "picocli."))) {

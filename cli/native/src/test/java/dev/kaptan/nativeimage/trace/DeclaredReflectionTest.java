@@ -7,6 +7,7 @@ import dev.kaptan.nativeimage.build.DeclaredReflection;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.eclipse.jetty.websocket.common.internal.PartialByteBufferMessageSink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,16 @@ class DeclaredReflectionTest {
                 .contains(
                         "serializable\tjava.io.IOException",
                         "serializable\tjava.lang.StackTraceElement[]");
+    }
+
+    @Test
+    void jettyCanCreateTheSinkOfAnyWebSocketListener() {
+        var sink = PartialByteBufferMessageSink.class;
+
+        declared.reached(sink);
+
+        assertThat(registry.lines)
+                .anyMatch(line -> line.startsWith("method\t" + sink.getName() + "\t<init>\t"));
     }
 
     @Test
