@@ -125,7 +125,8 @@ class KaptanClusterTest {
                         .start()) {
             assertThatThrownBy(() -> cluster.client().resource(WEB.formatted("")).create())
                     .hasMessageContaining("the label owner is required");
-
+            // A score counts only among the nodes that the scheduler knows to be ready.
+            Polling.await("ready nodes").until(cluster::busy, List::isEmpty);
             createWeb(cluster);
 
             assertThat(awaitPods(cluster, "Running"))
