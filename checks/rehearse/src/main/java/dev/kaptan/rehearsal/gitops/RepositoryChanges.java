@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.gitops;
 
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.rehearsal.tool.SourceTree;
 import dev.kaptan.rehearsal.tool.Tools;
 
@@ -59,14 +60,7 @@ public record RepositoryChanges(
             var before = old.inputs();
             var after = next.inputs();
             return Stream.concat(
-                            Stream.concat(
-                                            before.assumed().keySet().stream(),
-                                            after.assumed().keySet().stream())
-                                    .distinct()
-                                    .filter(each ->
-                                            !Objects.equals(
-                                                    before.assumed().get(each),
-                                                    after.assumed().get(each)))
+                            ObjectFields.differing(before.assumed(), after.assumed()).stream()
                                     .map("A change to what is only assumed: %s"::formatted),
                             after.fixed().keySet().stream()
                                     .filter(each ->
