@@ -26,10 +26,9 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource({
-        "loop, --typo=x, Unknown option",
-        "loop, nodes=5, Unmatched argument",
-        "loop, --nodes=x, is not an int",
-        "idle, --seconds=1, Missing required option"
+        "etcd, --typo=x, Unknown option",
+        "etcd, port=5, Unmatched argument",
+        "etcd, --port=x, is not an int"
     })
     void rejectsBadArgumentsBeforeMeasuring(String benchmark, String argument, String message) {
         assertThatThrownBy(() -> Main.commandLine().parseArgs(benchmark, argument))

@@ -110,12 +110,10 @@ class UnreportedNodesTest {
                   "status": {"conditions": [{"type": "Ready", "status": "True",
                     "lastHeartbeatTime": "2025-12-31T10:00:00Z"}]}}]}
                 """);
-        assertThat(await().describe(OPTIONS))
-                .contains("0 of 1 nodes ready")
-                .contains(
-                        "\n"
-                            + "kaptan: the cluster is running, but node-1 is NotReady: it has not"
-                            + " reported its status since startup");
+        var readiness = await();
+        assertThat(readiness.describe(OPTIONS)).contains("0 of 1 nodes ready");
+        assertThat(readiness.failure(OPTIONS.nodeNames()).orElseThrow())
+                .startsWith("the cluster is running, but node-1 is NotReady: it has not reported");
         assertThat(requests)
                 .as("a cluster whose KMS plug-in is gone comes up")
                 .contains("/readyz?exclude=kms-providers&exclude=disk-space");
