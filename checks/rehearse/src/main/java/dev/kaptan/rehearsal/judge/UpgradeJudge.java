@@ -21,6 +21,7 @@ public final class UpgradeJudge {
                     PermissionRule::apply,
                     ReadinessRule::apply,
                     EndpointRule::apply,
+                    NetworkPolicyRule::apply,
                     SecretRule::apply,
                     RestartRule::apply,
                     DriftRule::apply,

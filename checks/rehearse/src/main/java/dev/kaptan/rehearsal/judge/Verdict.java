@@ -27,6 +27,8 @@ public enum Verdict {
     FORBIDDEN("Grant the permissions with a binding of your own until the chart is fixed."),
     /** A Service port or a route loses all endpoints for good. */
     NO_ENDPOINTS("Compare the names and ports in your values with those of the new chart."),
+    /** A NetworkPolicy blocks connections that it allowed. */
+    BLOCKED("Allow the connections with a NetworkPolicy of your own before you upgrade."),
     /** Any other reference no longer finds its object. */
     UNRESOLVED("Compare the names in your values with those of the new chart."),
     /** A value of a Secret changes. */
