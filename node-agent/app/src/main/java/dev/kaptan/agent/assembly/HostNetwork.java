@@ -3,6 +3,7 @@ package dev.kaptan.agent.assembly;
 import dev.kaptan.agent.network.HostNetworkServices;
 import dev.kaptan.agent.network.HostPortChangeNotifier;
 import dev.kaptan.agent.network.SharedHostNetwork;
+import dev.kaptan.agent.node.NetworkRulesProblem;
 import dev.kaptan.agent.worker.PodNetworkRules;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -66,7 +67,7 @@ record HostNetwork(@Nullable HostNetworkServices own, @Nullable SharedHostNetwor
         return Objects.requireNonNullElse(services(), PodNetworkRules.NONE);
     }
 
-    @Nullable String rulesFailure() {
+    @Nullable NetworkRulesProblem rulesFailure() {
         if (own != null) {
             return own.rulesFailure();
         }

@@ -4,6 +4,7 @@ import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.config.ServiceProxyProperties;
 import dev.kaptan.agent.host.HelperContainerHostAccess;
 import dev.kaptan.agent.host.HostNetworkRulesCleaner;
+import dev.kaptan.agent.node.NetworkRulesProblem;
 import dev.kaptan.agent.worker.PodNetworkRules;
 import dev.kaptan.client.boot.LocalApiServer;
 import dev.kaptan.client.cache.Informer;
@@ -366,7 +367,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     }
 
     /** Returns why Services and NetworkPolicies do not work on this host, or null if they do. */
-    public @Nullable String rulesFailure() {
+    public @Nullable NetworkRulesProblem rulesFailure() {
         return families.stream()
                 .map(NetworkRulesGate::failure)
                 .filter(Objects::nonNull)

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.network;
 
-import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.agent.node.NetworkRulesProblem;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.LabelSelectors;
@@ -39,17 +39,27 @@ record NetworkRulesGate(
      * Returns why the rules are not all installed, or null if they are. At startup, waits briefly
      * for the first attempt to install them.
      */
-    @Nullable String failure() {
+    @Nullable NetworkRulesProblem failure() {
         if (proxy.failure() == null && proxy.awaitWorking()) {
-            return proxy.bridgeProblem() == null ? proxy.firewallProblem() : proxy.bridgeProblem();
+            var bridge = proxy.bridgeProblem();
+            if (bridge != null) {
+                return new NetworkRulesProblem(NetworkRulesProblem.Impact.NO_RULES, bridge);
+            }
+            var firewall = proxy.firewallProblem();
+            return firewall == null
+                    ? null
+                    : new NetworkRulesProblem(NetworkRulesProblem.Impact.FIREWALL, firewall);
         }
         var reason = proxy.failure();
         if (reason == null) {
-            return NetworkRulesCondition.PENDING;
+            return NetworkRulesProblem.PENDING;
         }
         var fetch = tools == null ? null : new NetworkToolsFetcher(tools).failure();
-        return (proxy.isRelaying() ? NetworkRulesCondition.RELAYED : "")
-                + (fetch == null ? reason : reason + "; " + fetch);
+        return new NetworkRulesProblem(
+                proxy.isRelaying()
+                        ? NetworkRulesProblem.Impact.RELAYED
+                        : NetworkRulesProblem.Impact.NO_RULES,
+                fetch == null ? reason : reason + "; " + fetch);
     }
 
     /** Gives each NetworkPolicy a warning while it is not enforced. Call it from one thread. */
@@ -128,6 +138,6 @@ record NetworkRulesGate(
         if ((proxy.awaitSync() && proxy.bridgeProblem() == null) || !isolates(pod)) {
             return null;
         }
-        return Objects.requireNonNullElse(failure(), NetworkRulesCondition.PENDING);
+        return Objects.requireNonNullElse(failure(), NetworkRulesProblem.PENDING).cause();
     }
 }

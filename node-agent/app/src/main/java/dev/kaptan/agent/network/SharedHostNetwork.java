@@ -1,6 +1,6 @@
 package dev.kaptan.agent.network;
 
-import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.agent.node.NetworkRulesProblem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +32,14 @@ public final class SharedHostNetwork {
      * Like {@link HostNetworkServices#rulesFailure}, but waits briefly for the service proxy to
      * start.
      */
-    public @Nullable String rulesFailure() {
+    public @Nullable NetworkRulesProblem rulesFailure() {
         try {
             return services.get(START_SECONDS, TimeUnit.SECONDS).rulesFailure();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;
         } catch (ExecutionException | TimeoutException e) {
-            return NetworkRulesCondition.PENDING;
+            return NetworkRulesProblem.PENDING;
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.kaptan.agent.node;
 
-import dev.kaptan.network.proxy.HostFirewall;
-
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 
@@ -18,44 +16,17 @@ public final class NetworkRulesCondition {
     /** The condition's type, and the reason of the warning Event. */
     public static final String TYPE = "NetworkRulesUnavailable";
 
-    /** The prefix of the condition's message. */
-    private static final String SUMMARY =
-            "Services do not work and NetworkPolicies are not enforced: ";
-
-    /** The start of a failure in spite of which Services work. */
-    public static final String RELAYED =
-            "NetworkPolicies are not enforced, and Services hide the addresses of their clients: ";
-
-    /**
-     * The failure text used until the first attempt to install the rules has finished. The
-     * condition's status is then Unknown.
-     */
-    public static final String PENDING = "the rules have not been written yet";
-
     private NetworkRulesCondition() {}
 
-    /**
-     * Returns the condition without timestamps.
-     *
-     * @param failure why the rules are not installed, or {@link #PENDING}
-     */
-    static NodeCondition of(String failure) {
-        var condition = new NodeConditionBuilder().withType(TYPE);
-        return failure.equals(PENDING)
-                ? condition
-                        .withStatus("Unknown")
-                        .withReason("RulesPending")
-                        .withMessage(PENDING)
-                        .build()
-                : condition
-                        .withStatus("True")
-                        .withReason("RulesNotInstalled")
-                        .withMessage(
-                                failure.startsWith(HostFirewall.BLOCKED)
-                                                || failure.startsWith(RELAYED)
-                                        ? failure
-                                        : SUMMARY + failure)
-                        .build();
+    /** Returns the condition without timestamps. */
+    static NodeCondition of(NetworkRulesProblem problem) {
+        boolean pending = problem.equals(NetworkRulesProblem.PENDING);
+        return new NodeConditionBuilder()
+                .withType(TYPE)
+                .withStatus(pending ? "Unknown" : "True")
+                .withReason(pending ? "RulesPending" : "RulesNotInstalled")
+                .withMessage(problem.message())
+                .build();
     }
 
     /** Returns whether the condition's status is still Unknown. */

@@ -23,7 +23,7 @@ public final class NodeInfoCollector {
     private final Supplier<@Nullable String> engineWaitReason;
     private final Supplier<@Nullable String> notReadyReason;
     private final Supplier<Set<PressureCondition>> conditions;
-    private final Supplier<@Nullable String> rulesFailure;
+    private final Supplier<@Nullable NetworkRulesProblem> rulesFailure;
 
     /**
      * @param engineWaitReason why the embedded container engine has not started yet, or null
@@ -37,7 +37,7 @@ public final class NodeInfoCollector {
             Supplier<@Nullable String> engineWaitReason,
             Supplier<@Nullable String> notReadyReason,
             Supplier<Set<PressureCondition>> conditions,
-            Supplier<@Nullable String> rulesFailure) {
+            Supplier<@Nullable NetworkRulesProblem> rulesFailure) {
         this.rulesFailure = rulesFailure;
         this.notReadyReason = notReadyReason;
         this.conditions = conditions;

@@ -131,7 +131,7 @@ public final class NodeStatusReporter implements Runnable {
             }
             incomplete = 0;
             lastFailure = "";
-            boolean pending = NetworkRulesCondition.PENDING.equals(observed.rulesFailure());
+            boolean pending = NetworkRulesProblem.PENDING.equals(observed.rulesFailure());
             if (observed.failure() != null || pending) {
                 return RUNTIME_POLL.after(unready++);
             }

@@ -29,7 +29,7 @@ record ObservedNode(
         Set<PressureCondition> pressures,
         String hostId,
         String bootId,
-        @Nullable String rulesFailure) {
+        @Nullable NetworkRulesProblem rulesFailure) {
 
     ObservedNode {
         images = List.copyOf(images);

@@ -164,7 +164,7 @@ class NodeObjectFactoryTest {
                         Set.of(),
                         "machine",
                         "boot",
-                        NetworkRulesCondition.PENDING);
+                        NetworkRulesProblem.PENDING);
         var conditions = object(1).status(facts, List.of(), NOW).getConditions();
         assertThat(NetworkRulesCondition.isPending(conditions)).isTrue();
         assertThat(NetworkRulesCondition.message(conditions)).isNull();

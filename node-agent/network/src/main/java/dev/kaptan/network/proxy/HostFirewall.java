@@ -19,9 +19,6 @@ import java.util.regex.Pattern;
  */
 public record HostFirewall(PrivilegedHostAccess host, String table, String podNetwork) {
 
-    /** The start of each result of {@link #open}. */
-    public static final String BLOCKED = "a firewall may drop the traffic of Pods: ";
-
     /** The mark on packets of Pods and local nodes, and on those of the cluster to them. */
     static final String MARK = "0x400";
 
@@ -63,9 +60,8 @@ public record HostFirewall(PrivilegedHostAccess host, String table, String podNe
         for (var chain : foreignChains()) {
             if (!opened.contains(chain) && !open(chain) && !namesPodNetwork(chain)) {
                 problem =
-                        BLOCKED
-                                + "the nftables table %s %s cannot be changed. Allow %s there; for firewalld, run firewall-cmd --permanent --zone=trusted --add-source=%3$s && firewall-cmd --reload"
-                                        .formatted(chain.family(), chain.table(), podNetwork);
+                        "the nftables table %s %s cannot be changed. Allow %s there; for firewalld, run firewall-cmd --permanent --zone=trusted --add-source=%3$s && firewall-cmd --reload"
+                                .formatted(chain.family(), chain.table(), podNetwork);
             }
         }
         return problem;

@@ -152,7 +152,6 @@ class FirewallTrafficTest {
             Polling.await(Duration.ofMinutes(1)).until(() -> ruleset().contains("policy drop"));
 
             assertThat(network.node.call(firewall()::open))
-                    .startsWith(HostFirewall.BLOCKED)
                     .contains("inet wall", "--add-source=" + family.of(PODS));
 
             commands.write(
