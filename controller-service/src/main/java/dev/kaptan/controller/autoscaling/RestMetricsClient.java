@@ -224,14 +224,16 @@ final class RestMetricsClient implements MetricsClient {
 
     /** Names the resource if its API is not served, as client-go does. */
     private static String describe(RuntimeException rejected, String path) {
-        var message =
-                FailureMessage.of(rejected).startsWith("404 page not found")
-                        ? NOT_SERVED
-                        : FailureMessage.of(rejected);
+        // The response for an unknown path has no Status.
+        if (!(rejected instanceof KubernetesClientException response
+                && response.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                && response.getStatus() == null)) {
+            return FailureMessage.of(rejected);
+        }
         var resource = RESOURCE_PATH.matcher(path);
-        return message.equals(NOT_SERVED) && resource.lookingAt()
-                ? "%s (get %s.%s)".formatted(message, resource.group(2), resource.group(1))
-                : message;
+        return resource.lookingAt()
+                ? "%s (get %s.%s)".formatted(NOT_SERVED, resource.group(2), resource.group(1))
+                : NOT_SERVED;
     }
 
     private static String segment(String name) throws MetricException {
