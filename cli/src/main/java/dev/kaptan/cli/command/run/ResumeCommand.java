@@ -19,10 +19,7 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        System.out.println(
-                new ClusterPauser(selector.cluster()).resume()
-                        ? "Kaptan has resumed."
-                        : "Kaptan is not paused.");
+        new ClusterPauser(selector.cluster()).resume(System.out);
         return 0;
     }
 }

@@ -95,11 +95,7 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
                                     cluster.command("down")));
         }
         switch (state.phase()) {
-            case PAUSED ->
-                    System.out.println(
-                            new ClusterPauser(cluster).resume()
-                                    ? "Kaptan has resumed."
-                                    : "Kaptan is not paused.");
+            case PAUSED -> new ClusterPauser(cluster).resume(System.out);
             case STOPPING -> throw new UserException("another command is stopping Kaptan");
             case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
             case RUNNING, STOPPED -> {

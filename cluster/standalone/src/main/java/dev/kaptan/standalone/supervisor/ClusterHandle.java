@@ -2,7 +2,6 @@ package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.ShellQuoting;
-import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -21,8 +20,7 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -225,25 +223,16 @@ public record ClusterHandle(Installation installation, Path directory) {
      * @param out is told the reason, if the cluster gives one
      */
     public void awaitRequests(PrintStream out) throws InterruptedException {
-        var reports = new AtomicInteger();
-        var socket = new ControlSocket(layout().clusterSocket());
-        var call =
-                new FutureTask<>(() ->
-                        socket.call(
-                                reason -> {
-                                    if (reports.getAndIncrement() == 0) {
-                                        out.println(reason);
-                                    }
-                                },
-                                "sync"));
-        Thread.ofPlatform().daemon().start(call);
-        int seen;
-        do {
-            seen = reports.get();
-        } while (!Deadline.in(CpuQuota.stretch(Duration.ofSeconds(30)))
-                        .await(Duration.ofMillis(10), call::isDone)
-                && reports.get() > seen);
-        call.cancel(true);
+        var told = new AtomicBoolean();
+        new ControlSocket(layout().clusterSocket())
+                .tryCall(
+                        CpuQuota.stretch(Duration.ofSeconds(30)),
+                        reason -> {
+                            if (!told.getAndSet(true)) {
+                                out.println(reason);
+                            }
+                        },
+                        "sync");
     }
 
     /** Returns the service that starts this cluster at boot. */

@@ -4,6 +4,7 @@ import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.platform.Platform;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.util.Objects;
 
 /** Suspends a cluster's JVM and its containers, and resumes them. */
@@ -43,16 +44,15 @@ public record ClusterPauser(ClusterHandle cluster) {
     }
 
     /**
-     * Resumes the cluster.
+     * Resumes the cluster, and says whether it was paused.
      *
-     * @return false if it was not paused
      * @throws UserException if it is stopped
      */
-    public boolean resume() throws IOException, InterruptedException {
+    public void resume(PrintStream out) throws IOException, InterruptedException {
         if (cluster.state().isStopped()) {
             throw cluster.notRunning();
         }
-        return resumeIfPaused();
+        out.println(resumeIfPaused() ? "Kaptan has resumed." : "Kaptan is not paused.");
     }
 
     /**

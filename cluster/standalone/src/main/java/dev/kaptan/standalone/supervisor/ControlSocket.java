@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.ProgressDeadline;
 
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -15,8 +16,15 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +41,8 @@ public record ControlSocket(Path path) {
 
     /** The longest socket path; {@code sun_path} has 104 bytes on macOS and 108 on Linux. */
     private static final int MAX_PATH_BYTES = 100;
+
+    private static final long POLL_MILLIS = 100;
 
     /**
      * Sends a request and waits for its result.
@@ -62,6 +72,37 @@ public record ControlSocket(Path path) {
     /** Sends a request without progress messages; see {@link #call(Consumer, String...)}. */
     public List<String> call(String... request) throws IOException {
         return call(_ -> {}, request);
+    }
+
+    /**
+     * Like {@link #call(Consumer, String...)}, but gives up on a server that has fallen silent.
+     *
+     * @param timeout the longest time without a message
+     * @return nothing after the timeout, or if the call fails
+     */
+    public Optional<List<String>> tryCall(
+            Duration timeout, Consumer<String> progress, String... request)
+            throws InterruptedException {
+        var messages = new AtomicInteger();
+        var call =
+                new FutureTask<>(
+                        () -> call(progress.andThen(_ -> messages.incrementAndGet()), request));
+        Thread.ofPlatform().daemon().start(call);
+        var silence = new ProgressDeadline(System::nanoTime);
+        try {
+            while (!silence.isExceeded(messages.get(), timeout)) {
+                try {
+                    return Optional.of(call.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
+                } catch (TimeoutException running) {
+                    // waits on
+                }
+            }
+            return Optional.empty();
+        } catch (ExecutionException failed) {
+            return Optional.empty();
+        } finally {
+            call.cancel(true);
+        }
     }
 
     interface AddressAction {

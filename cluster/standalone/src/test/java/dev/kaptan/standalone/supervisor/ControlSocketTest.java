@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.time.Deadline;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +18,7 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -68,6 +70,28 @@ class ControlSocketTest {
                 var silent = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             socket.withAddress(silent::connect);
             assertThat(socket.call("a")).containsExactly("a");
+        }
+    }
+
+    @Test
+    void givesUpOnlyOnAServerThatIsSilentOrGone() throws Exception {
+        var socket = new ControlSocket(directory.resolve("s.sock"));
+        var timeout = Duration.ofSeconds(1);
+        assertThat(socket.tryCall(timeout, _ -> {}, "a")).isEmpty();
+        try (var silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            socket.withAddress(silent::bind);
+            assertThat(socket.tryCall(timeout, _ -> {}, "a")).isEmpty();
+        }
+        ControlServer.Handler slow =
+                (request, progress) -> {
+                    var end = Deadline.in(timeout.multipliedBy(2));
+                    while (end.pause(Duration.ofMillis(20))) {
+                        progress.accept("working");
+                    }
+                    return request;
+                };
+        try (var _ = ControlServer.start(socket, slow)) {
+            assertThat(socket.tryCall(timeout, _ -> {}, "a")).contains(List.of("a"));
         }
     }
 }

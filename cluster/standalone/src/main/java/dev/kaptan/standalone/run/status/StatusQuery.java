@@ -8,10 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Lets a cluster's process create the {@link StatusReport}, because a new JVM needs seconds to load
@@ -41,16 +37,13 @@ public final class StatusQuery {
     /** Returns the cluster's own report, or probes from this process if it sends none in time. */
     public static Result run(ClusterHandle cluster, OutputFormat format)
             throws IOException, InterruptedException {
-        var socket = new ControlSocket(cluster.layout().clusterSocket());
-        var call = new FutureTask<>(() -> socket.call(ACTION, format.name()));
-        Thread.ofPlatform().daemon().start(call);
-        try {
-            var response = call.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            return new Result(Boolean.parseBoolean(response.getFirst()), response.getLast());
-        } catch (ExecutionException | TimeoutException hangsOrIsOlder) {
-            call.cancel(true);
-            return probe(cluster, format);
-        }
+        var response =
+                new ControlSocket(cluster.layout().clusterSocket())
+                        .tryCall(TIMEOUT, _ -> {}, ACTION, format.name());
+        return response.isEmpty()
+                ? probe(cluster, format)
+                : new Result(
+                        Boolean.parseBoolean(response.get().getFirst()), response.get().getLast());
     }
 
     private static Result probe(ClusterHandle cluster, OutputFormat format) throws IOException {
