@@ -1,12 +1,12 @@
 package dev.kaptan.cli.clusterfile;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public record ClusterFile(
             Map<ClusterSetting, String> flags,
             Map<String, String> environment)
             throws IOException {
-        var text = Files.readString(file);
+        var text = FileErrors.readString(file);
         var root = FileField.of(file.toString(), text);
         var apiVersion = root.get("apiVersion").text();
         if (apiVersion.startsWith("k3d.io/")) {

@@ -2,6 +2,7 @@ package dev.kaptan.cli.options;
 
 import dev.kaptan.cluster.snapshot.ExportKey;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The source of an export's passphrase. It is never an argument, which other users could see. */
@@ -36,7 +36,7 @@ public final class PassphraseOptions {
         var passphrase =
                 file == null
                         ? System.getenv(ExportKey.VARIABLE)
-                        : Files.readString(file).replaceFirst("\\r?\\n\\z", "");
+                        : FileErrors.readString(file).replaceFirst("\\r?\\n\\z", "");
         if (passphrase == null) {
             passphrase = prompt("Passphrase for the Secrets: ");
             if (isNew && !passphrase.isEmpty() && !passphrase.equals(prompt("Repeat it: "))) {

@@ -25,6 +25,10 @@ class FileErrorsTest {
         assertThat(message(() -> Files.delete(directory)))
                 .isEqualTo(directory + ": directory not empty");
         assertThat(message(() -> Files.readString(file))).isEqualTo("not UTF-8 text");
+        assertThat(message(() -> FileErrors.readString(file))).isEqualTo(file + ": not UTF-8 text");
+        assertThat(message(() -> FileErrors.readString(directory))).startsWith(directory + ": ");
+        assertThat(message(() -> FileErrors.readString(absent)))
+                .isEqualTo(absent + ": no such file or directory");
         assertThat(FileErrors.message(new AccessDeniedException("a")))
                 .isEqualTo("a: permission denied");
     }

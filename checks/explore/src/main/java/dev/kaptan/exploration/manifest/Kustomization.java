@@ -10,6 +10,7 @@ import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.service.FileErrors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,7 +42,8 @@ record Kustomization(Path directory, JsonNode fields) {
         for (var name : List.of("kustomization.yaml", "kustomization.yml")) {
             var file = directory.resolve(name);
             if (Files.exists(file)) {
-                return new Kustomization(directory, parse(file.toString(), Files.readString(file)));
+                return new Kustomization(
+                        directory, parse(file.toString(), FileErrors.readString(file)));
             }
         }
         return new Kustomization(directory, Json.object());
@@ -99,7 +101,7 @@ record Kustomization(Path directory, JsonNode fields) {
                         equals < 0
                                 ? String.valueOf(file.getFileName())
                                 : entry.substring(0, equals),
-                        Files.readString(file));
+                        FileErrors.readString(file));
             }
             objects.add(new Manifest(directory.toString(), map));
         }
@@ -118,7 +120,7 @@ record Kustomization(Path directory, JsonNode fields) {
             var source = inline ? directory.toString() : directory.resolve(file).toString();
             var text =
                     !inline
-                            ? Files.readString(directory.resolve(file))
+                            ? FileErrors.readString(directory.resolve(file))
                             : file + Json.text(item, "patch");
             for (var document : DOCUMENT_START.split(text, -1)) {
                 if (document.lines()

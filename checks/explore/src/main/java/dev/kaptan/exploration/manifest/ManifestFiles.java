@@ -3,6 +3,7 @@ package dev.kaptan.exploration.manifest;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.service.FileErrors;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ public final class ManifestFiles {
             return;
         }
         if (!Files.isDirectory(path)) {
-            found.addAll(parse(path.toString(), Files.readString(path)));
+            found.addAll(parse(path.toString(), FileErrors.readString(path)));
             return;
         }
         var kustomization = Kustomization.of(path);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 
@@ -19,7 +20,6 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -113,7 +113,7 @@ public final class WhyCommand implements Callable<Integer> {
         String text =
                 file.toString().equals("-")
                         ? new String(System.in.readAllBytes(), UTF_8)
-                        : Files.readString(file);
+                        : FileErrors.readString(file);
         List<String> documents =
                 DOCUMENT_SEPARATOR
                         .splitAsStream(text)
