@@ -126,7 +126,11 @@ public record OperatorExploration(
                     var results = results(pool, checker);
                     var notes = checker.notes(finished);
                     addUnfinished(notes, pool, interrupted.getAsBoolean());
-                    if (lacksFaults(results)) {
+                    boolean lacksFaults =
+                            results.stream()
+                                    .anyMatch(each ->
+                                            each.outcome().equals(PropertyRules.NO_COMMON_WRITE));
+                    if (lacksFaults) {
                         PropertyChecker.note(
                                 notes,
                                 PropertyRules.NOT_CHECKED,
@@ -141,7 +145,7 @@ public record OperatorExploration(
                             results,
                             checker.problems(),
                             surroundings.leftOut(),
-                            hasChecked(results),
+                            !lacksFaults && hasChecked(results),
                             new ExplorationReport.Reach(
                                     pool.unreached(selection.properties()),
                                     selection.properties().contains(Property.SURVIVES_FAULTS)
@@ -196,20 +200,14 @@ public record OperatorExploration(
 
     /**
      * The properties without runs of their own pass even if nothing has run, so they count only
-     * alone. Nothing counts if the faults could not be planned.
+     * alone.
      */
     private boolean hasChecked(List<CheckResult> results) {
         boolean alone = selection.properties().stream().noneMatch(Property::hasOwnRuns);
-        return !lacksFaults(results)
-                && results.stream()
-                        .anyMatch(each ->
-                                (alone || each.property().hasOwnRuns())
-                                        && !(each.outcome() instanceof Outcome.Skipped));
-    }
-
-    private static boolean lacksFaults(List<CheckResult> results) {
         return results.stream()
-                .anyMatch(each -> each.outcome().equals(PropertyRules.NO_COMMON_WRITE));
+                .anyMatch(each ->
+                        (alone || each.property().hasOwnRuns())
+                                && !(each.outcome() instanceof Outcome.Skipped));
     }
 
     private static FirstRun firstRun(PropertyChecker checker, BooleanSupplier isStopped) {

@@ -12,12 +12,12 @@ import dev.kaptan.observation.state.NodeRequirements;
 import dev.kaptan.observation.state.ObjectState;
 import dev.kaptan.observation.timeline.ObjectFields;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,12 +49,9 @@ record Surroundings(
     private static final Pattern CROWDED =
             Pattern.compile("anti-affinity|Insufficient (cpu|memory)|free ports|Too many pods");
 
-    /** Has the labels that another value would take from the Pods that already run. */
-    private static final JsonNode SIMULATED_NODE =
-            Json.parse(
-                    """
-                    {"metadata": {"labels": {"kubernetes.io/arch": "", "beta.kubernetes.io/arch": ""}}}
-                    """);
+    /** Another value would take the nodes from the Pods that already run. */
+    private static final Set<String> ARCHITECTURE_LABELS =
+            Set.of("kubernetes.io/arch", "beta.kubernetes.io/arch");
 
     Surroundings(OperatorManifests manifests, int nodes) {
         this(manifests, manifests.setup(), nodes, NodeRequirements.NONE, List.of(), List.of());
@@ -158,7 +155,7 @@ record Surroundings(
                                                         == 0)
                                         .map(each -> Json.at(each, "spec", "template", "spec")))
                         .map(NodeRequirements::of)
-                        .map(each -> each.unmetBy(SIMULATED_NODE, false))
+                        .map(each -> each.withoutLabels(ARCHITECTURE_LABELS))
                         .reduce(requirements, NodeRequirements::and);
         boolean crowded =
                 nodes < MAX_NODES

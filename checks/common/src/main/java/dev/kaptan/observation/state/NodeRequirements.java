@@ -132,4 +132,11 @@ public record NodeRequirements(Map<String, List<String>> labels, Set<String> res
                         resources.stream().map("Nodes have enough %s."::formatted))
                 .toList();
     }
+
+    /** Returns the requirements without those for some label keys. */
+    public NodeRequirements withoutLabels(Set<String> keys) {
+        var others = new HashMap<>(labels);
+        others.keySet().removeAll(keys);
+        return new NodeRequirements(others, resources);
+    }
 }

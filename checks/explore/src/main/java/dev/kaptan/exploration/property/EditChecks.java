@@ -101,8 +101,8 @@ final class EditChecks {
                             .formatted(when));
         }
         var defaulted = defaultedField(scenarios, problem);
-        if (defaulted.isPresent()) {
-            problem = despiteDefaults(scenarios, problem);
+        if (defaulted.isPresent() && problem.run().scenario().step() instanceof Step.Apply apply) {
+            problem = despiteDefaults(scenarios, problem, apply);
             if (problem == null) {
                 return new Outcome.Noted(
                         "%s, the sample itself has other defaults: %s"
@@ -148,11 +148,11 @@ final class EditChecks {
      * Compares the state with that of new samples that have the same defaults. Returns null if they
      * are alike, or if no such samples can be created.
      */
-    private static @Nullable Problem despiteDefaults(Scenarios scenarios, Problem problem) {
+    private static @Nullable Problem despiteDefaults(
+            Scenarios scenarios, Problem problem, Step.Apply apply) {
         var judge = scenarios.judge;
         var run = problem.run();
-        var model =
-                scenarios.createdAsStored(((Step.Apply) run.scenario().step()).to(), run.state());
+        var model = scenarios.createdAsStored(apply.to(), run.state());
         if (judge.observed(model).failure() != null) {
             return null;
         }

@@ -116,17 +116,9 @@ final class SampleStatus {
     /** Returns the signs that the operator is stuck in a run without a fault. */
     static List<String> problems(Subject subject, RunResult run) {
         var signs =
-                Stream.of(
-                                (subject.hasRealPods
-                                                ? unreadyPods(run.state())
-                                                : unreachable(subject, run)
-                                                        .map(SampleStatus::shortened))
-                                        .limit(1),
-                                missingKinds(run),
-                                panic(run),
-                                rejectedWrite(run),
+                Stream.concat(
+                                causes(subject, run),
                                 unfinished(subject, run.state()).values().stream())
-                        .flatMap(Function.identity())
                         .toList();
         // A simulated Pod that is not ready is no sign by itself, but may be the cause.
         return signs.isEmpty() || subject.hasRealPods
@@ -136,17 +128,28 @@ final class SampleStatus {
 
     /** Returns whether a sample is unfinished although nothing is known to keep it so. */
     static boolean mayBePolling(Subject subject, RunResult run) {
-        var unfinished = unfinished(subject, run.state());
         return run.failure() == null
-                && !unfinished.isEmpty()
-                && problems(subject, run).size() == unfinished.size();
+                && !unfinished(subject, run.state()).isEmpty()
+                && causes(subject, run).findAny().isEmpty()
+                && unreadyPods(run.state()).findAny().isEmpty();
+    }
+
+    /** Returns what is known to keep the operator from finishing. */
+    private static Stream<String> causes(Subject subject, RunResult run) {
+        var pods =
+                subject.hasRealPods
+                        ? unreadyPods(run.state())
+                        : unreachable(subject, run).map(SampleStatus::shortened);
+        return Stream.of(pods.limit(1), missingKinds(run), panic(run), rejectedWrite(run))
+                .flatMap(Function.identity());
     }
 
     /** Returns the goal that no sample is unfinished. */
     static Goal completion(Subject subject) {
         return state ->
                 unfinished(subject, state).keySet().stream()
-                        .<Difference>map(name -> new Difference.Count(name, 1, 0))
+                        .<Difference>map(name ->
+                                new Difference.Field(name, "status", "finished", "unfinished"))
                         .toList();
     }
 
