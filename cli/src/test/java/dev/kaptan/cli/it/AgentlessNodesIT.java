@@ -53,6 +53,8 @@ class AgentlessNodesIT {
                     .doesNotHaveDuplicates();
             cluster.plainLauncher("snapshot", "save", "sixty").orThrow();
 
+            assertThat(cluster.plainLauncher("restart", "--nodes=5001").errors())
+                    .contains("5000", "5001");
             var rejected = cluster.plainLauncher("restart", "--nodes=2");
             assertThat(rejected.exitCode()).isEqualTo(1);
             assertThat(rejected.errors())

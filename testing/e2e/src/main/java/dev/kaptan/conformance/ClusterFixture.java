@@ -159,30 +159,16 @@ final class ClusterFixture {
     /** Waits until an object satisfies the condition and returns it. */
     JsonNode await(String path, String what, Predicate<JsonNode> condition)
             throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        ApiReply seen = get(path);
-        while (seen.code() != 200 || !condition.test(seen.body())) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError(
-                        "expected within %d s: %s; seen last: %s"
-                                .formatted(TIMEOUT.toSeconds(), what, seen));
-            }
-            Thread.sleep(POLL_INTERVAL);
-            seen = get(path);
-        }
-        return seen.body();
+        return await(
+                        what,
+                        () -> get(path),
+                        seen -> seen.code() == 200 && condition.test(seen.body()))
+                .body();
     }
 
     /** Waits until the condition is true. */
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError(
-                        "expected within %d s: %s".formatted(TIMEOUT.toSeconds(), what));
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
+        await(what, condition::getAsBoolean, Boolean::booleanValue);
     }
 
     /** Polls until the value satisfies the condition and returns it. */

@@ -200,7 +200,8 @@ class ExplorationTest {
                         .timeout(SHORT);
 
         assertThat(explore(exploration))
-                .containsKey(FAULTS + "restart-before:create:configmaps:ada:1");
+                .containsEntry(
+                        FAULTS + "restart-before:create:configmaps:ada:1", Explorations.PASSED);
     }
 
     @Test
