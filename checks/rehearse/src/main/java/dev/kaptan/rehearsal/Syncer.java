@@ -78,7 +78,11 @@ final class Syncer {
             for (var group : byMethod.entrySet()) {
                 rejections.addAll(write(version, group.getKey(), group.getValue()));
             }
-            if (i + 1 < waves.size() && policy instanceof SyncPolicy.ArgoCd) {
+            // A version that runs has come from many syncs, so its hooks may use what a later wave
+            // has.
+            if (i + 1 < waves.size()
+                    && policy instanceof SyncPolicy.ArgoCd
+                    && !cluster.isRunning()) {
                 cluster.settle();
                 var own = cluster.index(wave.applied()).keySet();
                 healthy =

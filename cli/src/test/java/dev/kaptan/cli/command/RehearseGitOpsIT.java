@@ -212,6 +212,48 @@ class RehearseGitOpsIT extends RehearseFixture {
                 .doesNotContain("-password");
     }
 
+    @Test
+    @Tag("nightly")
+    void aParentThatDoesNotBuildStopsNoneOfItsChildren() throws IOException {
+        file("repo/root.yaml", KUSTOMIZATION.formatted("apps", "none"));
+        file(
+                "repo/apps/far/kustomization.yaml",
+                "resources: ['http://127.0.0.1:%d/a.yaml']".formatted(FreePort.any()));
+        file("repo/apps/plain.yaml", KUSTOMIZATION.formatted("plain", "none"));
+        file("repo/plain/app.yaml", CLAIM.formatted("old", ""));
+        commit("repo");
+        file("repo/plain/app.yaml", CLAIM.formatted("new", ""));
+
+        var result = rehearseChanges();
+
+        assertThat(findings(result))
+                .containsExactly(
+                        "deleted PersistentVolumeClaim/old of Kustomization/flux-system/plain");
+        assertThat(result.output())
+                .contains(
+                        "Kustomization/flux-system/apps does not build, so its patches",
+                        "left out 0");
+    }
+
+    @Test
+    @Tag("nightly")
+    void argoCdIgnoresValuesFilesAndARunningVersionHasWhatItsHooksNeed() throws IOException {
+        var app =
+                JOB.formatted("migrate", "argocd.argoproj.io/hook: PreSync", 1)
+                                .replace("restartPolicy", "serviceAccountName: own, restartPolicy")
+                        + "{apiVersion: v1, kind: ServiceAccount, metadata: {name: own}}\n---\n";
+        file("repo/root.yaml", APPLICATION.formatted("app", "path: app"));
+        file("repo/app/values.yaml", "replicas: 1");
+        file("repo/app/app.yaml", app + WEB.formatted(1, ""));
+        commit("repo");
+        file("repo/app/app.yaml", app + WEB.formatted(2, ""));
+
+        assertThat(rehearseChanges().orThrow()).contains("safe:");
+
+        file("repo/app/values.yaml", "{apiVersion: v1, kind: Secret, metadata: {");
+        assertThat(rehearseChanges().exitCode()).isOne();
+    }
+
     private void writeArgo(int version) throws IOException {
         file("repo/root.yaml", APPLICATION.formatted("root", "path: apps"));
         file(

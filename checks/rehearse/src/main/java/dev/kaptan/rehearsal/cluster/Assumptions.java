@@ -80,6 +80,10 @@ final class Assumptions {
         running = knownToRun;
     }
 
+    boolean isRunning() {
+        return running;
+    }
+
     void know(ObjectRef ref) {
         known.add(ref);
     }

@@ -225,6 +225,10 @@ public final class RehearsalCluster implements AutoCloseable {
         assumptions.setRunning(knownToRun);
     }
 
+    public boolean isRunning() {
+        return assumptions.isRunning();
+    }
+
     public Timeline timeline() {
         return cluster.timeline();
     }

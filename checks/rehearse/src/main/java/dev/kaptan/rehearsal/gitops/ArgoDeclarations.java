@@ -1,5 +1,7 @@
 package dev.kaptan.rehearsal.gitops;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
@@ -218,7 +220,7 @@ final class ArgoDeclarations {
                         throw new UserException(
                                 tree.nameOf(file) + " is Jsonnet, which is not run");
                     }
-                    own.addAll(ManifestDocuments.read(file, tree.nameOf(file)));
+                    own.addAll(manifestsOf(file, tree.nameOf(file)));
                 }
             }
             manifests.removeIf(each -> each.among(own) != null);
@@ -341,5 +343,19 @@ final class ArgoDeclarations {
         return FileSystems.getDefault()
                 .getPathMatcher("glob:" + glob.replaceAll("\\*+", "**"))
                 .matches(Path.of(name));
+    }
+
+    /** Argo CD ignores a YAML file that does not look like a manifest, such as one with values. */
+    private static List<Manifest> manifestsOf(Path file, String name) throws IOException {
+        var text = new String(Files.readAllBytes(file), UTF_8);
+        try {
+            return ManifestDocuments.parse(name, text);
+        } catch (UserException malformed) {
+            if (name.endsWith(".json")
+                    || Stream.of("apiVersion:", "kind:", "metadata:").allMatch(text::contains)) {
+                throw malformed;
+            }
+            return List.of();
+        }
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,9 @@ final class ReleaseFinder {
     /** The files and directories that an object of Flux or Argo CD names. */
     private final Set<Path> declared = new HashSet<>();
 
+    /** For the files of each release that does not build, what their own releases then lack. */
+    private final Map<Path, String> unbuilt = new HashMap<>();
+
     ReleaseFinder(Repository repository, Tools tools, String kubernetesVersion)
             throws IOException, InterruptedException {
         this.repository = repository;
@@ -67,7 +71,9 @@ final class ReleaseFinder {
         this.kubernetesVersion = kubernetesVersion;
         var owners = outermostKustomizations();
         for (var file : entryCandidates()) {
-            if (!read.contains(file)
+            if (unbuilt.containsKey(file)) {
+                addEntryPoint(file, Set.of(file));
+            } else if (!read.contains(file)
                     && Stream.iterate(file, Objects::nonNull, Path::getParent)
                             .noneMatch(declared::contains)) {
                 var directories =
@@ -270,14 +276,24 @@ final class ReleaseFinder {
                 addChildren(child.origin, built, declaration.files());
             } catch (IllegalArgumentException broken) {
                 failed.add(child.origin.label());
+                declaration
+                        .files()
+                        .forEach(each ->
+                                unbuilt.putIfAbsent(
+                                        each,
+                                        "%s does not build, so its patches and variables are not applied."
+                                                .formatted(child.origin.label())));
             }
         }
         var files = new TreeSet<>(names(declaration.files()));
         files.addAll(names(child.files));
+        var assumed = new TreeMap<>(declaration.assumed());
+        Stream.ofNullable(unbuilt.get(repository.tree().root().resolve(child.origin.scope())))
+                .forEach(each -> assumed.put(each, ""));
         return new Release(
                 child.origin,
                 declaration.target(),
-                new Release.Inputs(fingerprint, files, declaration.assumed(), declaration.fixed()),
+                new Release.Inputs(fingerprint, files, assumed, declaration.fixed()),
                 source,
                 child.pruned ? declaration.removal() : null);
     }

@@ -83,7 +83,9 @@ public record ToolOutput(int exitCode, String text) {
                         .limit(MAX_LINES)
                         .map(line -> line.replaceFirst("(\\{\"|map\\[).*", "..."))
                         .collect(Collectors.joining(" "))
-                        .replaceFirst("(?i)^(error|fatal): ((UPGRADE|INSTALLATION) FAILED: )?", "");
+                        .replaceFirst("(?i)^(error|fatal): ((UPGRADE|INSTALLATION) FAILED: )?", "")
+                        // Kustomize names each enclosing directory twice before the cause.
+                        .replaceFirst("^.*recursed accumulation of path '[^']*': ", "");
         return error.isEmpty() ? "it exited with code " + exitCode : error;
     }
 
