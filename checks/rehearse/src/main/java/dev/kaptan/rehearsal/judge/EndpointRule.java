@@ -245,7 +245,12 @@ final class EndpointRule {
                                     .formatted(port.number),
                             "Change the Pods in one release, so that they match both ways, and the"
                                     + " Service in the next.")
-                    .with(FieldDelta.lines(changes, FieldDelta::asChange));
+                    .with(FieldDelta.lines(changes, FieldDelta::asChange))
+                    // A selector with the version changes in every update.
+                    .warningIf(
+                            changes.stream()
+                                    .allMatch(each ->
+                                            each.isUnder("spec.selector") && each.isOfVersions()));
         }
         boolean usual = owners.stream().allMatch(this::alwaysHasGap);
         return UpgradeFinding.of(

@@ -81,4 +81,11 @@ record FieldDelta(
                         ? value
                         : "a text of %d characters".formatted(value.length());
     }
+
+    /** Returns whether the values differ only in their numbers, as two versions do. */
+    boolean isOfVersions() {
+        return before != null
+                && after != null
+                && before.replaceAll("\\d+", "0").equals(after.replaceAll("\\d+", "0"));
+    }
 }

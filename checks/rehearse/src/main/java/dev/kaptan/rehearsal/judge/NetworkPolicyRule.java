@@ -97,12 +97,14 @@ final class NetworkPolicyRule {
 
     private final ClusterState before;
     private final ClusterState after;
+    private final boolean byChart;
     private final List<Replaced> workloads = new ArrayList<>();
     private final List<UpgradeFinding> findings = new ArrayList<>();
 
     private NetworkPolicyRule(Transition upgrade) {
         before = upgrade.before().state();
         after = upgrade.after().state();
+        byChart = upgrade.provenance().author() == Provenance.Author.CHART;
         for (var next : after.workloads()) {
             var old = before.workload(next.ref());
             var oldPods = old == null ? List.<ObjectNode>of() : before.podsOf(old);
@@ -150,15 +152,16 @@ final class NetworkPolicyRule {
         if (old.isBlockedIn(before) || old.port() == 0 || next.port() == 0) {
             return;
         }
-        // A first policy is there to block something.
+
         boolean firstPolicy = old.isolating(before).isEmpty();
         if (next.isBlockedIn(after)) {
             add(
                     server,
                     "No NetworkPolicy allows its port %d any longer.".formatted(next.port()),
-                    firstPolicy);
+                    firstPolicy && !byChart);
             return;
         }
+        // A first policy is there to keep some clients out.
         for (var client : firstPolicy ? List.<Replaced>of() : workloads) {
             if (new Connection(client.oldPod, server.oldPod, oldPort).isBlockedIn(before)) {
                 continue;

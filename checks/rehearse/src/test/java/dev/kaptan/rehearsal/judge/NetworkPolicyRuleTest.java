@@ -67,12 +67,14 @@ class NetworkPolicyRuleTest extends WrittenHistory {
         assertThat(blocked()).isEqualTo(expected);
     }
 
-    @Test
-    void aFirstPolicyThatClosesAPortIsAWarning() {
+    @ParameterizedTest
+    @CsvSource({"USER, blocked Deployment/web?", "CHART, blocked Deployment/web"})
+    void aFirstPolicyMayCloseAPortOnlyIfTheUserAddsIt(Provenance.Author author, String expected) {
+        provenance = Provenance.by(author);
         given(deployment(""), service("http"), server("Deployment", "a", 9090));
         write(allowing(TO_8080));
 
-        assertThat(blocked()).isEqualTo("blocked Deployment/web?");
+        assertThat(blocked()).isEqualTo(expected);
     }
 
     @Test

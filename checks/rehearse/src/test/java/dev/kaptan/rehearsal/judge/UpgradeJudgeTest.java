@@ -23,6 +23,23 @@ class UpgradeJudgeTest extends WrittenHistory {
         assertThat(findings()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"app-1.10, gap Service/web?", "other-1.9, gap Service/web"})
+    void aSelectorWithTheVersionLeavesAGapInEveryUpdate(String label, String heading) {
+        var services = List.of(service("http"), service("http"));
+        var pods = List.of(readyPod("a"), readyPod("b"));
+        for (int i = 0; i < 2; i++) {
+            Json.ensureObject(services.get(i), "spec", "selector")
+                    .put("chart", i == 0 ? "app-1.9" : label);
+            Json.ensureObject(pods.get(i), "metadata", "labels")
+                    .put("chart", i == 0 ? "app-1.9" : label);
+        }
+        given(services.getFirst(), pods.getFirst());
+        write(services.getLast(), pods.getLast());
+
+        assertThat(headings()).containsExactly(heading);
+    }
+
     @Test
     void theSameWritesInTheOtherOrderLeaveAGap() {
         given(service("http"), deployment("spec: {image: one}"), readyPod("a"));
