@@ -78,16 +78,16 @@ final class Syncer {
             for (var group : byMethod.entrySet()) {
                 rejections.addAll(write(version, group.getKey(), group.getValue()));
             }
-            // A version that runs has come from many syncs, so its hooks may use what a later wave
-            // has.
-            if (i + 1 < waves.size()
-                    && policy instanceof SyncPolicy.ArgoCd
-                    && !cluster.isRunning()) {
+
+            if (i + 1 < waves.size() && policy instanceof SyncPolicy.ArgoCd) {
                 cluster.settle();
                 var own = cluster.index(wave.applied()).keySet();
+                // A running version has come from many syncs, so it may need a later wave.
                 healthy =
-                        cluster.state().workloads().stream()
-                                .allMatch(each -> each.isDone() || !own.contains(each.ref()));
+                        cluster.isRunning()
+                                || cluster.state().workloads().stream()
+                                        .allMatch(
+                                                each -> each.isDone() || !own.contains(each.ref()));
             }
         }
         return new Installer.Result(

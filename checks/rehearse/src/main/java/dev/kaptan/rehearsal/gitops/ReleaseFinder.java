@@ -71,9 +71,8 @@ final class ReleaseFinder {
         this.kubernetesVersion = kubernetesVersion;
         var owners = outermostKustomizations();
         for (var file : entryCandidates()) {
-            if (unbuilt.containsKey(file)) {
-                addEntryPoint(file, Set.of(file));
-            } else if (!read.contains(file)
+            boolean alone = false;
+            if (!read.contains(file)
                     && Stream.iterate(file, Objects::nonNull, Path::getParent)
                             .noneMatch(declared::contains)) {
                 var directories =
@@ -81,9 +80,13 @@ final class ReleaseFinder {
                                 .filter(each -> each.getValue().contains(file))
                                 .map(Map.Entry::getKey)
                                 .toList();
-                for (var entry : directories.isEmpty() ? List.of(file) : directories) {
-                    addEntryPoint(entry, owners.getOrDefault(entry, Set.of(file)));
+                alone = directories.isEmpty();
+                for (var directory : directories) {
+                    addEntryPoint(directory, owners.getOrDefault(directory, Set.of()));
                 }
+            }
+            if (alone || unbuilt.containsKey(file)) {
+                addEntryPoint(file, Set.of(file));
             }
         }
         // Their sources and values may come from any build.
