@@ -1,7 +1,6 @@
 package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import dev.kaptan.build.SourceTree;
 
@@ -31,6 +30,8 @@ class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+)\\)");
     private static final Pattern SAVED_KUBECONFIG = Pattern.compile("(?m)^(.*kubeconfig.* > .*)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern GENERATED =
+            Pattern.compile("(?s)<!-- (?:benchmark|medians): [^\\n]+ -->(.*?)<!-- end -->");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
     @ParameterizedTest
@@ -112,40 +113,17 @@ class DocumentsTest {
                 .allSatisfy(page -> assertThat(SourceTree.ROOT.resolve(page)).exists());
     }
 
-    /**
-     * The two columns before a column of ratios are Kaptan's and the other result, in any order.
-     */
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/reference/performance.md"})
-    void everyRatioFollowsFromItsRow(String page) throws IOException {
-        int checked = 0;
-        var header = List.<String>of();
-        for (var line : Files.readAllLines(SourceTree.ROOT.resolve(page))) {
-            var cells = Stream.of(line.split("\\|")).map(String::strip).toList();
-            int ratio = header.indexOf("Ratio");
-            if (!line.startsWith("|") || header.isEmpty()) {
-                header = line.startsWith("|") ? cells : List.of();
-            } else if (ratio > 0 && cells.get(ratio).matches("[\\d.]+")) {
-                // A second ratio compares its own column with the same baseline.
-                for (int column : List.of(ratio, header.lastIndexOf("Ratio"))) {
-                    double quotient = number(cells.get(column - 1)) / number(cells.get(ratio - 2));
-                    assertThat(number(cells.get(column)))
-                            .as(line)
-                            .isCloseTo(
-                                    header.get(ratio - 2).startsWith("Kaptan")
-                                            ? 1 / quotient
-                                            : quotient,
-                                    within(0.0051));
-                }
-                checked++;
-            }
-        }
-        assertThat(checked).isPositive();
-    }
+    @Test
+    void everyPerformanceTableIsGenerated() throws IOException {
+        var page = Files.readString(SourceTree.ROOT.resolve("docs/reference/performance.md"));
+        var readme = Files.readString(SourceTree.ROOT.resolve("README.md"));
 
-    /** Reads {@code 1,642}, {@code 4.6 s} or {@code nginx: 29 MB}. */
-    private static double number(String cell) {
-        return Double.parseDouble(cell.replaceFirst(".*: ", "").replace(",", "").split(" ")[0]);
+        assertThat(GENERATED.matcher(page).replaceAll("")).doesNotContain("\n|");
+        assertThat(GENERATED.matcher(readme).replaceAll("")).doesNotContain("| Ratio |");
+        assertThat(GENERATED.matcher(readme).results())
+                .isNotEmpty()
+                .allSatisfy(medians ->
+                        assertThat(page.replaceAll(" \\[[\\d.]+]", "")).contains(medians.group(1)));
     }
 
     @Test

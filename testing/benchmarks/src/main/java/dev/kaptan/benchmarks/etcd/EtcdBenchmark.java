@@ -85,7 +85,7 @@ public final class EtcdBenchmark implements Benchmark {
                         Path.of(etcd),
                         directory,
                         ports(port + members * PORTS_PER_MEMBER, members));
-        stores.add(launch("kaptan", ours, directory));
+        stores.add(launch("Kaptan", ours, directory));
         stores.add(launch("etcd", theirs, directory));
     }
 

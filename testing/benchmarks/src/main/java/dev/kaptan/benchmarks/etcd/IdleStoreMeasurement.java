@@ -22,13 +22,13 @@ final class IdleStoreMeasurement {
     private final Duration settling;
     private final BenchmarkReport report =
             BenchmarkReport.of(
-                    "store",
-                    "keys",
-                    "resident, MB",
-                    "peak resident, MB",
-                    "idle CPU, % of a core",
-                    "restart, s",
-                    "resident after restart, MB");
+                    "Store",
+                    "Keys",
+                    "Resident, MB",
+                    "Peak resident, MB",
+                    "Idle CPU, % of a core",
+                    "Restart, s",
+                    "Resident after restart, MB");
 
     /**
      * Creates a measurement that fills each store, then waits for {@code settling} before

@@ -34,10 +34,10 @@ final class StoreComparison {
     }
 
     private List<String> columns() {
-        var columns = new ArrayList<>(List.of("what", "clients"));
+        var columns = new ArrayList<>(List.of("Operation", "Clients"));
         addColumns("%s, per second", columns);
         if (stores.size() > 1) {
-            columns.add("times [rounds]");
+            columns.add("Ratio");
         }
         addColumns("%s, p50 / p99, ms", columns);
         addColumns("%s, server CPU, us per call", columns);

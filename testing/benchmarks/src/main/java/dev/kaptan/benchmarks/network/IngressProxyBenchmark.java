@@ -131,11 +131,11 @@ public final class IngressProxyBenchmark implements Benchmark {
     }
 
     private static BenchmarkReport report(List<RoundResult> own, List<RoundResult> others) {
-        return BenchmarkReport.of("what", "kaptan", "nginx", "times")
-                .compare("requests per second", own, others, round -> round.load().perSecond(), 0)
+        return BenchmarkReport.of("Measurement", "Kaptan", "nginx", "Ratio")
+                .compare("Requests per second", own, others, round -> round.load().perSecond(), 0)
                 .compare("p50, ms", own, others, round -> round.load().p50Millis(), 2)
                 .compare("p99, ms", own, others, round -> round.load().p99Millis(), 2)
-                .compare("proxy CPU, us per request", own, others, RoundResult::cpuMicros, 1)
-                .compare("proxy memory, MB", own, others, RoundResult::megabytes, 0);
+                .compare("Proxy CPU, us per request", own, others, RoundResult::cpuMicros, 1)
+                .compare("Proxy memory, MB", own, others, RoundResult::megabytes, 0);
     }
 }

@@ -79,10 +79,10 @@ public final class ServiceDnsBenchmark implements Benchmark {
     }
 
     private static BenchmarkReport report(List<RoundResult> own, List<RoundResult> others) {
-        return BenchmarkReport.of("what", "kaptan", "CoreDNS", "times")
-                .compare("responses per second", own, others, round -> round.load().perSecond(), 0)
+        return BenchmarkReport.of("Measurement", "Kaptan", "CoreDNS", "Ratio")
+                .compare("Responses per second", own, others, round -> round.load().perSecond(), 0)
                 .compare("p50, ms", own, others, round -> round.load().p50Millis(), 2)
                 .compare("p99, ms", own, others, round -> round.load().p99Millis(), 2)
-                .compare("server CPU, us per response", own, others, RoundResult::cpuMicros, 1);
+                .compare("Server CPU, us per response", own, others, RoundResult::cpuMicros, 1);
     }
 }

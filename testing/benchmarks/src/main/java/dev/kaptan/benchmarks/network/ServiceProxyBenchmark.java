@@ -104,16 +104,17 @@ public final class ServiceProxyBenchmark implements Benchmark {
                                             "--config=" + config)
                                     : otherBuild(url)));
         }
-        return BenchmarkReport.of("what", "kaptan", lib == null ? "kube-proxy" : "other", "times")
-                .compare("start until Services work, s", own, others, Round::startSeconds, 1)
+        return BenchmarkReport.of(
+                        "Measurement", "Kaptan", lib == null ? "kube-proxy" : "Other", "Ratio")
+                .compare("Start until Services work, s", own, others, Round::startSeconds, 1)
                 .compare(
-                        "endpoint change, p50, ms",
+                        "Endpoint change, p50, ms",
                         own,
                         others,
                         round -> round.millis().median(),
                         1)
                 .compare(
-                        "endpoint change, p90, ms",
+                        "Endpoint change, p90, ms",
                         own,
                         others,
                         round -> round.millis().quantile(0.9),

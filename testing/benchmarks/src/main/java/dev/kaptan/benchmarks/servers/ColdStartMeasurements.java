@@ -33,9 +33,9 @@ final class ColdStartMeasurements {
                 AlternatingRounds.of(
                         "cold", 0, rounds, (server, _) -> firstCreates(servers.get(server)));
         return BenchmarkReport.of(
-                        "the first " + COLD_PERIOD.toSeconds() + " s", "Kaptan", "other", "times")
+                        "The first " + COLD_PERIOD.toSeconds() + " s", "Kaptan", "Other", "Ratio")
                 .compare(
-                        "creates per second",
+                        "Creates per second",
                         alternatingRounds.own(),
                         alternatingRounds.other(),
                         ClosedLoopLoad.LoadResult::perSecond,
@@ -72,15 +72,15 @@ final class ColdStartMeasurements {
     BenchmarkReport measureRestart() throws IOException, InterruptedException {
         var alternatingRounds = restarts();
         return BenchmarkReport.of(
-                        "a restart with " + objects + " objects", "Kaptan", "other", "times")
+                        "A restart with " + objects + " objects", "Kaptan", "Other", "Ratio")
                 .compare(
-                        "until they are listed, s",
+                        "Until they are listed, s",
                         alternatingRounds.own(),
                         alternatingRounds.other(),
                         RestartResult::seconds,
                         1)
                 .compare(
-                        "resident memory, MB",
+                        "Resident memory, MB",
                         alternatingRounds.own(),
                         alternatingRounds.other(),
                         RestartResult::megabytes,

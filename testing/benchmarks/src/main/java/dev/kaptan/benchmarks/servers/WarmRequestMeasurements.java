@@ -63,8 +63,8 @@ final class WarmRequestMeasurements {
                 BenchmarkReport.of(
                         benchmarkResource.title(),
                         "Kaptan, per second",
-                        "other",
-                        "rate ratio",
+                        "Other, per second",
+                        "Rate ratio",
                         "p99 ratio",
                         "CPU ratio");
         onObjects(report, "create", 1, benchmarkResource::create);
@@ -88,9 +88,9 @@ final class WarmRequestMeasurements {
                         new WatchLatencyMeasurement(benchmarkResource, "watched-" + round, CHANGES)
                                 .measure(server, watchers));
         report.addTable(
-                BenchmarkReport.of("after these requests", "Kaptan", "other", "times")
+                BenchmarkReport.of("After these requests", "Kaptan", "Other", "Ratio")
                         .compare(
-                                "resident memory, MB",
+                                "Resident memory, MB",
                                 List.of(servers.getFirst()),
                                 List.of(servers.getLast()),
                                 ServerUnderTest::residentMegabytes,

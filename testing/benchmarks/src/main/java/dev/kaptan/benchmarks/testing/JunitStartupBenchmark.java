@@ -51,48 +51,48 @@ public final class JunitStartupBenchmark implements Benchmark {
             mock.add(measure(Fabric8MockSample.class, classes));
         }
         var report =
-                BenchmarkReport.of("", "kaptan-junit", "fabric8's mock", "times")
+                BenchmarkReport.of("Measurement", "kaptan-junit", "fabric8's mock", "Ratio")
                         .compare(
-                                "first response, first class, ms",
+                                "First response, first class, ms",
                                 own,
                                 mock,
                                 first(TestClassTimings::firstResponse),
                                 0)
                         .compare(
-                                "the same, CPU ms",
+                                "The same, CPU ms",
                                 own,
                                 mock,
                                 first(TestClassTimings::firstResponseCpu),
                                 0)
                         .compare(
-                                "first response, later classes, ms",
+                                "First response, later classes, ms",
                                 own,
                                 mock,
                                 later(TestClassTimings::firstResponse),
                                 0)
                         .compare(
-                                "the same, CPU ms",
+                                "The same, CPU ms",
                                 own,
                                 mock,
                                 later(TestClassTimings::firstResponseCpu),
                                 0)
                         .compare(
-                                "live heap, last class, MB",
+                                "Live heap, last class, MB",
                                 own,
                                 mock,
                                 all -> all.getLast().heap(),
                                 0);
         report.addTable(
                 BenchmarkReport.of(
-                                "a Deployment of three Pods on kaptan-junit until ready",
+                                "A Deployment of three Pods on kaptan-junit until ready",
                                 "ms",
                                 "CPU ms")
                         .row(
-                                "first class",
+                                "First class",
                                 summary(own, first(TestClassTimings::ready)),
                                 summary(own, first(TestClassTimings::readyCpu)))
                         .row(
-                                "later classes",
+                                "Later classes",
                                 summary(own, later(TestClassTimings::ready)),
                                 summary(own, later(TestClassTimings::readyCpu))));
         return report;
