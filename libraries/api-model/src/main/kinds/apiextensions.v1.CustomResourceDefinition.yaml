@@ -29,6 +29,12 @@ types:
     lists:
       additionalPrinterColumns: atomic
       selectableFields: atomic
+  CustomResourceSubresources:
+    refs: {status: CustomResourceSubresourceStatus}
+  CustomResourceSubresourceStatus:
+    schema:
+      description: "Enables the status subresource. It has no fields."
+      type: object
   JSONSchemaProps:
     lists:
       allOf: atomic

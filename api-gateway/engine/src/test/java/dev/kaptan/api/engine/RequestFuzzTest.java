@@ -25,20 +25,19 @@ import java.util.regex.Pattern;
 
 /**
  * Verifies that any request either gets a client error or round-trips what it wrote. {@code
- * -Dkaptan.fuzz.seconds=600} runs longer, and {@code -Dkaptan.fuzz.seed=N} repeats a run.
+ * -Dkaptan.fuzz.rounds=300000} runs longer, and {@code -Dkaptan.fuzz.seed=N} repeats a run.
  */
 class RequestFuzzTest {
 
-    private static final long SHORT = 3;
-    private static final long SECONDS = Long.getLong("kaptan.fuzz.seconds", SHORT);
+    private static final int SHORT = 3000;
+
+    /** A count instead of a time, so that a fast host sends the same requests as a slow one. */
+    private static final int ROUNDS = Integer.getInteger("kaptan.fuzz.rounds", SHORT);
 
     /** Fixed for regular builds, so that a new finding does not break an unrelated change. */
     private static final long SEED =
             Long.getLong(
-                    "kaptan.fuzz.seed", SECONDS == SHORT ? 1 : new SplittableRandom().nextLong());
-
-    /** The number of rounds for each of {@link #SECONDS}. */
-    private static final int SUBRESOURCE_ROUNDS = 300;
+                    "kaptan.fuzz.seed", ROUNDS == SHORT ? 1 : new SplittableRandom().nextLong());
 
     private static final long SLOW_NANOS = 10_000_000_000L;
 
@@ -72,7 +71,6 @@ class RequestFuzzTest {
     @Test
     @Timeout(1200)
     void handlesArbitraryRequests() throws IOException {
-        long end = System.nanoTime() + SECONDS * 1_000_000_000L;
         JsonNode corpus;
         try (var file = RequestFuzzTest.class.getResourceAsStream("fuzz/objects.json")) {
             corpus = Json.parse(file.readAllBytes());
@@ -84,7 +82,7 @@ class RequestFuzzTest {
             // rejected request.
             testCrds.awaitCode("/apis/apiregistration.k8s.io/v1/apiservices/v1.example.com", 200);
             corpus.forEach(entry -> ensure(cluster, entry));
-            for (int round = 0; System.nanoTime() < end; round++) {
+            for (int round = 0; round < ROUNDS; round++) {
                 var entry = (ObjectNode) corpus.get(random.nextInt(corpus.size()));
                 round(cluster, entry, "seed %d, round %d".formatted(SEED, round));
             }
@@ -101,7 +99,7 @@ class RequestFuzzTest {
         try (var cluster = new TestServer()) {
             corpus.path("objects").forEach(entry -> ensure(cluster, entry));
             List<ObjectNode> requests = Json.objectsAt(corpus, "requests");
-            for (int round = 0; round < SECONDS * SUBRESOURCE_ROUNDS; round++) {
+            for (int round = 0; round < ROUNDS / 3; round++) {
                 subresource(
                         cluster,
                         mutator.pick(requests),

@@ -33,12 +33,10 @@ public final class GoValueNormalizer {
         if (value.isIntegralNumber() && value.canConvertToLong()) {
             return value;
         }
-        double number = value.decimalValue().doubleValue();
-        if (Double.isInfinite(number)) {
-            throw MalformedBodyException.of(
-                    "json: cannot unmarshal number %s into Go value of type float64"
-                            .formatted(format(value.decimalValue())));
+        if (exceedsFloat64(value)) {
+            throw MalformedBodyException.of(rangeError(value));
         }
+        double number = value.decimalValue().doubleValue();
         var exact = new BigDecimal(Double.toString(number)).stripTrailingZeros();
         boolean whole = number == Math.rint(number) && Math.abs(number) < MAX_WITHOUT_EXPONENT;
         if (!whole) {
@@ -47,6 +45,16 @@ public final class GoValueNormalizer {
         return Math.abs(number) < Long.MAX_VALUE
                 ? Json.number(exact.longValue())
                 : NODES.numberNode(exact.toBigInteger());
+    }
+
+    public static boolean exceedsFloat64(JsonNode number) {
+        return Double.isInfinite(number.decimalValue().doubleValue());
+    }
+
+    /** Returns Go's error for a number that {@linkplain #exceedsFloat64 is too large}. */
+    public static String rangeError(JsonNode number) {
+        return "json: cannot unmarshal number %s into Go value of type float64"
+                .formatted(format(number.decimalValue()));
     }
 
     /**

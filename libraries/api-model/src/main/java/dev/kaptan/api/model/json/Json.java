@@ -67,13 +67,19 @@ public final class Json {
      */
     public static JsonNode parse(byte[] json) {
         try {
-            return checkDocument(READER.readTree(json), json);
+            return readDocument(READER, json);
         } catch (JacksonException e) {
             throw MalformedBodyException.of(e);
         }
     }
 
-    private static JsonNode checkDocument(JsonNode tree, byte[] json) {
+    private static JsonNode readDocument(ObjectReader reader, byte[] json) {
+        JsonNode tree;
+        try {
+            tree = reader.readTree(json);
+        } catch (NumberFormatException e) { // Jackson does not wrap it
+            throw MalformedBodyException.of("the exponent of a number is out of range");
+        }
         if (json.length > 0 && json[0] == BYTE_ORDER_MARK) {
             throw new MalformedBodyException("a byte order mark is no JSON", 0);
         }
@@ -101,7 +107,7 @@ public final class Json {
      */
     public static JsonNode parseMerging(byte[] json) {
         try {
-            return checkDocument(STRICT.readTree(json), json);
+            return readDocument(STRICT, json);
         } catch (MismatchedInputException e) {
             JsonNode plain = parse(json);
             try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {

@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.schema;
 
+import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.quantity.Quantity;
 
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public final class FieldTypeChecker {
 
     private static void checkValue(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
         if (value.isNull() || schema.definition().endsWith(".RawExtension")) {
+            checkUntyped(value);
             return;
         }
         switch (schema.type()) {
@@ -45,11 +47,13 @@ public final class FieldTypeChecker {
             case ARRAY -> checkArray(value, schema, fieldLocation);
             case STRING -> checkString(value, schema, fieldLocation);
             case INTEGER -> checkInteger(value, schema, fieldLocation);
-            case NUMBER -> require(value.isNumber(), value, schema, fieldLocation);
+            case NUMBER -> checkNumber(value, schema, fieldLocation);
             case BOOLEAN -> require(value.isBoolean(), value, schema, fieldLocation);
             case ANY -> {
                 if (schema.intOrString()) {
                     checkIntOrString(value, schema, fieldLocation);
+                } else {
+                    checkUntyped(value);
                 }
             }
         }
@@ -62,6 +66,8 @@ public final class FieldTypeChecker {
             Schema property = schema.property(entry.getKey());
             if (property != null) {
                 checkValue(entry.getValue(), property, fieldLocation.field(struct, entry.getKey()));
+            } else if (schema.preservesUnknownFields()) {
+                checkUntyped(entry.getValue());
             } else {
                 checkMapValue(entry.getValue(), schema.additionalProperties(), fieldLocation);
             }
@@ -102,6 +108,22 @@ public final class FieldTypeChecker {
         } catch (IllegalArgumentException e) {
             throw new TypeMismatchException(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static void checkNumber(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
+        require(value.isNumber(), value, schema, fieldLocation);
+        if (GoValueNormalizer.exceedsFloat64(value)) {
+            var number = GoValueNormalizer.format(value.decimalValue());
+            throw mismatch("number " + number, value, schema, fieldLocation);
+        }
+    }
+
+    /** Checks JSON of any shape, whose numbers Go reads as {@code float64}. */
+    private static void checkUntyped(JsonNode value) {
+        if (value.isNumber() && GoValueNormalizer.exceedsFloat64(value)) {
+            throw new TypeMismatchException(GoValueNormalizer.rangeError(value));
+        }
+        value.forEach(FieldTypeChecker::checkUntyped);
     }
 
     private static void checkInteger(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {

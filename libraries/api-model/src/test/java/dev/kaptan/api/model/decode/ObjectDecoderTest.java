@@ -54,6 +54,38 @@ class ObjectDecoderTest {
                 .hasMessageContaining(text);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'subresources':{'status':true}|bool into Go struct field"
+                        + " CustomResourceSubresources.spec.versions.subresources.status of type"
+                        + " v1.CustomResourceSubresourceStatus",
+                "'schema':{'openAPIV3Schema':{'maximum':1e400}}|number 1e400 into Go struct field"
+                        + " JSONSchemaProps.spec.versions.schema.openAPIV3Schema.maximum of type"
+                        + " float64",
+                "'schema':{'openAPIV3Schema':{'example':1e400}}|number 1e400 into Go value of type"
+                        + " float64",
+                "'schema':{'openAPIV3Schema':{'enum':[{'a':[-1e400]}]}}|number -1e400 into Go value"
+                        + " of type float64",
+                "'schema':{'openAPIV3Schema':{'items':{'minimum':1e400}}}|number 1e400 into Go"
+                        + " value of type float64",
+            })
+    void rejectsWhatTheGoTypesOfACrdCannotHold(String version, String text) {
+        var crds = SampleObjects.kind("apiextensions.k8s.io/v1", "CustomResourceDefinition");
+        var body =
+                ("{'spec':{'versions':[{" + version + "}]}}")
+                        .replace('\'', '"')
+                        .getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() ->
+                        ObjectDecoder.decode(crds, body, BodyFormat.JSON, FieldValidation.WARN))
+                .isInstanceOfSatisfying(
+                        ApiException.class, e -> assertThat(e.code()).isEqualTo(400))
+                .hasMessageEndingWith("json: cannot unmarshal " + text);
+    }
+
     @Test
     void acceptsTheFullIntegerRange() {
         for (int extreme : new int[] {Integer.MIN_VALUE, Integer.MAX_VALUE}) {

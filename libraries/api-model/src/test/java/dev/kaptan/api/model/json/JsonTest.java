@@ -29,6 +29,16 @@ class JsonTest {
         assertThatThrownBy(() -> Json.parse(text)).isInstanceOf(MalformedBodyException.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"[1e9999999999]", "{\"a\":1,\"a\":1e-9999999999}"})
+    void rejectsAnExponentOutOfRange(String text) {
+        byte[] json = text.getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> Json.parse(json)).isInstanceOf(MalformedBodyException.class);
+        assertThatThrownBy(() -> Json.parseMerging(json))
+                .isInstanceOf(MalformedBodyException.class);
+    }
+
     @Test
     void rejectsExcessiveNesting() {
         String deep = "[".repeat(100_000);
