@@ -64,7 +64,11 @@ public final class MeasurementSample {
         return withRange(median(), decimals);
     }
 
+    /** Returns {@code -} for NaN, which stands for a value that a server does not have. */
     private String withRange(double value, int decimals) {
+        if (Double.isNaN(value)) {
+            return "-";
+        }
         String format = "%." + decimals + "f";
         return String.format(
                 Locale.ROOT,

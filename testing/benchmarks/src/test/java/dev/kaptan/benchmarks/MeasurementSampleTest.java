@@ -16,6 +16,7 @@ class MeasurementSampleTest {
         assertThat(sample.quantile(0.99)).isEqualTo(5);
         assertThat(sample.quantile(0.2)).isEqualTo(1);
         assertThat(sample.summary(1)).isEqualTo("3.0 [1.0..5.0]");
+        assertThat(MeasurementSample.of(Double.NaN, Double.NaN).summary(1)).isEqualTo("-");
     }
 
     @Test

@@ -66,8 +66,7 @@ final class StoreComparison {
     private void row(
             String what, int clients, List<List<StoreUnderTest.RoundMeasurement>> measured) {
         var cells = new ArrayList<Object>(List.of(what, clients));
-        measured.forEach(
-                each -> cells.add(number("%.0f", median(each, one -> one.load().perSecond()))));
+        measured.forEach(each -> cells.add(rounded(median(each, one -> one.load().perSecond()))));
         if (stores.size() > 1) {
             cells.add(ratios(measured.getFirst(), measured.getLast()));
         }
@@ -77,8 +76,7 @@ final class StoreComparison {
                                 median(each, one -> one.load().p50Millis()),
                                 median(each, one -> one.load().p99Millis()))));
         measured.forEach(each ->
-                cells.add(
-                        number("%.0f", median(each, StoreUnderTest.RoundMeasurement::cpuMicros))));
+                cells.add(rounded(median(each, StoreUnderTest.RoundMeasurement::cpuMicros))));
         report.row(cells.toArray());
         System.err.println(cells.stream().map(Object::toString).collect(Collectors.joining(" | ")));
     }
@@ -113,7 +111,7 @@ final class StoreComparison {
         return String.format(Locale.ROOT, "%.2f / %.2f", p50, p99);
     }
 
-    private static String number(String format, double value) {
-        return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, format, value);
+    private static String rounded(double value) {
+        return MeasurementSample.of(value).summary(0);
     }
 }
