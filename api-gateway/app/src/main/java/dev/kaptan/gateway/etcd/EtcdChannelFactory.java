@@ -1,6 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.tls.TlsContexts;
 
 import io.grpc.ManagedChannel;
@@ -60,7 +61,7 @@ final class EtcdChannelFactory {
             }
             return GrpcSslContexts.configure(context, SslProvider.JDK).build();
         } catch (SSLException e) {
-            throw new IllegalArgumentException("cannot use the store's TLS files " + tls, e);
+            throw new UserException("cannot use the store's TLS files " + tls, e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.host;
 
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
 
@@ -29,10 +30,10 @@ public record HostIpv6(Path proc) {
     /** IFA_F_TEMPORARY, IFA_F_DADFAILED and IFA_F_DEPRECATED of {@code linux/if_addr.h}. */
     private static final int UNSTABLE = 0x01 | 0x08 | 0x20;
 
-    /** Throws {@link IllegalArgumentException} unless a new bridge can have an IPv6 address. */
+    /** Throws {@link UserException} unless a new bridge can have an IPv6 address. */
     public void requireEnabled() throws IOException {
         if (!has(proc.resolve(SETTINGS).resolve("default/disable_ipv6"), "0")) {
-            throw new IllegalArgumentException(
+            throw new UserException(
                     "the cluster needs IPv6, which is off on this host: see sysctl"
                             + " net.ipv6.conf.default.disable_ipv6");
         }
@@ -48,7 +49,7 @@ public record HostIpv6(Path proc) {
     /**
      * Returns a stable IPv6 address of the interface that has an IPv4 address.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws UserException if there is none
      */
     public String addressBeside(String ipv4) {
         try {
@@ -61,7 +62,7 @@ public record HostIpv6(Path proc) {
                     .map(IpAddress::toString)
                     .min(String::compareTo)
                     .orElseThrow(() ->
-                            new IllegalArgumentException(
+                            new UserException(
                                     "each host of a dual-stack cluster needs an IPv6 address: add"
                                             + " one to the interface of "
                                             + ipv4));
