@@ -33,10 +33,10 @@ public final class GoValueNormalizer {
         if (value.isIntegralNumber() && value.canConvertToLong()) {
             return value;
         }
-        if (exceedsFloat64(value)) {
+        double number = value.decimalValue().doubleValue();
+        if (Double.isInfinite(number)) {
             throw MalformedBodyException.of(rangeError(value));
         }
-        double number = value.decimalValue().doubleValue();
         var exact = new BigDecimal(Double.toString(number)).stripTrailingZeros();
         boolean whole = number == Math.rint(number) && Math.abs(number) < MAX_WITHOUT_EXPONENT;
         if (!whole) {

@@ -3,8 +3,6 @@ package dev.kaptan.api.model.schema;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.quantity.Quantity;
 
-import org.jspecify.annotations.Nullable;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,22 +60,16 @@ public final class FieldTypeChecker {
     private static void checkObject(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
         require(value.isObject(), value, schema, fieldLocation);
         String struct = GoTypeNames.simpleName(schema.definition());
+        Schema mapValues = schema.additionalProperties();
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
             Schema property = schema.property(entry.getKey());
             if (property != null) {
                 checkValue(entry.getValue(), property, fieldLocation.field(struct, entry.getKey()));
+            } else if (mapValues != null) {
+                checkValue(entry.getValue(), mapValues, fieldLocation);
             } else if (schema.preservesUnknownFields()) {
                 checkUntyped(entry.getValue());
-            } else {
-                checkMapValue(entry.getValue(), schema.additionalProperties(), fieldLocation);
             }
-        }
-    }
-
-    private static void checkMapValue(
-            JsonNode value, @Nullable Schema schema, GoFieldLocation fieldLocation) {
-        if (schema != null) {
-            checkValue(value, schema, fieldLocation);
         }
     }
 

@@ -87,6 +87,17 @@ class ObjectDecoderTest {
     }
 
     @Test
+    void checksTheRangeOfNumbersInManagedFields() {
+        var body = "{'metadata':{'managedFields':[{'fieldsV1':{'f:a':%s}}]}}";
+
+        decode(body.formatted("1e308"), FieldValidation.WARN);
+        assertThatThrownBy(() -> decode(body.formatted("1e309"), FieldValidation.WARN))
+                .isInstanceOfSatisfying(
+                        ApiException.class, e -> assertThat(e.code()).isEqualTo(400))
+                .hasMessageEndingWith("number 1e309 into Go value of type float64");
+    }
+
+    @Test
     void acceptsTheFullIntegerRange() {
         for (int extreme : new int[] {Integer.MIN_VALUE, Integer.MAX_VALUE}) {
             String body = "{'spec':{'replicas':%d}}".formatted(extreme);
