@@ -120,6 +120,8 @@ class DocumentsTest {
 
         assertThat(GENERATED.matcher(page).replaceAll("")).doesNotContain("\n|");
         assertThat(GENERATED.matcher(readme).replaceAll("")).doesNotContain("| Ratio |");
+        assertThat(GENERATED.matcher(page + readme).results())
+                .allSatisfy(block -> assertThat(block.group(1)).contains("\n|"));
         assertThat(GENERATED.matcher(readme).results())
                 .isNotEmpty()
                 .allSatisfy(medians ->
