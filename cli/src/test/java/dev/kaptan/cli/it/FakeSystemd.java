@@ -92,6 +92,7 @@ record FakeSystemd(Path directory) {
         return ExternalCommand.of(
                         "env",
                         "-i",
+                        ExternalCommand.RUN_MARKER,
                         "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin",
                         "sh",
                         "-c",

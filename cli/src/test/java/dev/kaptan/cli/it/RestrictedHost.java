@@ -136,6 +136,7 @@ final class RestrictedHost implements AutoCloseable {
                 "-i",
                 "-C",
                 home.toString(),
+                ExternalCommand.RUN_MARKER,
                 "HOME=" + home,
                 "KUBECONFIG=" + home.resolve(".kaptan/kubeconfig"),
                 "PATH=/usr/local/bin:/usr/bin:/bin:" + TOOLS,

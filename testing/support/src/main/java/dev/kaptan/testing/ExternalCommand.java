@@ -19,6 +19,10 @@ public record ExternalCommand(
     public static final String TOOLS =
             System.getenv().getOrDefault("KAPTAN_TOOLS_BIN", "/usr/local/lib/kaptan-test/bin");
 
+    /** The argument of {@code env -i} that lets {@code tools/qualify} find what a test leaves. */
+    public static final String RUN_MARKER =
+            "KAPTAN_QUALIFY_RUN=" + System.getenv().getOrDefault("KAPTAN_QUALIFY_RUN", "");
+
     /** The exit code and output of a command. */
     public record Result(int exitCode, String output, String errors) {
 
