@@ -22,6 +22,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -111,6 +112,54 @@ class ClientsIT {
                         "-c",
                         "exit 5");
         assertThat(failed.exitCode()).isEqualTo(5);
+    }
+
+    /** The container has a TTY and kubectl has none, as in a script. */
+    @Test
+    void runWithATtyButNoTerminalStreamsTheLog() {
+        var run =
+                cluster.kubectl(
+                        "run",
+                        "scripted",
+                        "-it",
+                        "--rm",
+                        "--restart=Never",
+                        "--image=busybox:1.36",
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo early; sleep 3; echo late");
+        assertThat(run.orThrow()).containsSubsequence("early", "late", "deleted");
+    }
+
+    @Test
+    void attachUsesTheTtySettingOfTheContainer() throws Exception {
+        var script = "while sleep 0.2; do echo tick; done";
+        try (var client = fabric8()) {
+            for (boolean tty : List.of(true, false)) {
+                var name = "tty-" + tty;
+                cluster.get(
+                        "run",
+                        name,
+                        "--image=busybox:1.36",
+                        "--stdin",
+                        "--tty=" + tty,
+                        "--attach=false",
+                        "--",
+                        "sh",
+                        "-c",
+                        script);
+                cluster.get("wait", "--for=condition=Ready", "pod/" + name, "--timeout=90s");
+                var output = client.pods().withName(name).redirectingOutput();
+                var line = tty ? "tick\r\n" : "tick\n";
+                try (var attached = (tty ? output : output.withTTY()).attach()) {
+                    assertThat(attached.getOutput().readNBytes(3 * line.length()))
+                            .asString()
+                            .contains(line + line);
+                }
+                cluster.get("delete", "pod", name, "--grace-period=1", "--wait=false");
+            }
+        }
     }
 
     @Test

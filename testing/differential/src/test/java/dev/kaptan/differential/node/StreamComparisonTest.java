@@ -168,6 +168,14 @@ class StreamComparisonTest {
                         "-c",
                         "{ echo this; sleep 3; } | timeout 6 kubectl attach -qi box || true");
         seen.put("attach", Json.object().put("output", attached));
+        var scripted =
+                run(
+                        cluster,
+                        "sh",
+                        "-c",
+                        "timeout 120 kubectl run scripted -it --rm --restart=Never"
+                            + " --image=busybox:1.36 -- sh -c 'echo early; sleep 5; echo late'");
+        seen.put("attach to a TTY without a terminal", Json.object().put("output", scripted));
         return seen;
     }
 
