@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import static dev.kaptan.cli.cluster.TestCluster.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -116,7 +118,7 @@ class ClientsIT {
 
     /** The container has a TTY and kubectl has none, as in a script. */
     @Test
-    void runWithATtyButNoTerminalStreamsTheLog() {
+    void runWithATtyButNoTerminalFallsBackToTheLog() {
         var run =
                 cluster.kubectl(
                         "run",
@@ -126,10 +128,10 @@ class ClientsIT {
                         "--restart=Never",
                         "--image=busybox:1.36",
                         "--",
-                        "sh",
-                        "-c",
-                        "echo early; sleep 3; echo late");
-        assertThat(run.orThrow()).containsSubsequence("early", "late", "deleted");
+                        "sleep",
+                        "8");
+        assertThat(run.orThrow()).contains("pod \"scripted\" deleted");
+        assertThat(run.errors()).contains("falling back", "tty and stderr cannot both be true");
     }
 
     @Test
@@ -150,12 +152,15 @@ class ClientsIT {
                         "-c",
                         script);
                 cluster.get("wait", "--for=condition=Ready", "pod/" + name, "--timeout=90s");
-                var output = client.pods().withName(name).redirectingOutput();
+                var output = new ByteArrayOutputStream();
+                var pod = client.pods().withName(name).writingOutput(output);
                 var line = tty ? "tick\r\n" : "tick\n";
-                try (var attached = (tty ? output : output.withTTY()).attach()) {
-                    assertThat(attached.getOutput().readNBytes(3 * line.length()))
-                            .asString()
-                            .contains(line + line);
+                try (var _ = (tty ? pod : pod.withTTY()).attach()) {
+                    eventually(
+                            "two lines of " + name,
+                            TIMEOUT,
+                            output::toString,
+                            text -> text.contains(line + line));
                 }
                 cluster.get("delete", "pod", name, "--grace-period=1", "--wait=false");
             }

@@ -32,7 +32,7 @@ record StreamSessionOpener(ContainerResolver targets, ContainerRuntime runtime) 
     /**
      * Replaces the client's TTY setting with the container's, as the kubelet does, because a
      * running process cannot change it. After the error, {@code kubectl run -it} without a terminal
-     * streams the container's log.
+     * prints the container's log.
      */
     private static StreamOptions attachOptions(StreamOptions requested, PodContainer container) {
         boolean tty = Boolean.TRUE.equals(container.spec().getTty());

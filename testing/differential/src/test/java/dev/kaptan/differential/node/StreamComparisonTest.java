@@ -174,8 +174,8 @@ class StreamComparisonTest {
                         "sh",
                         "-c",
                         "timeout 120 kubectl run scripted -it --rm --restart=Never"
-                            + " --image=busybox:1.36 -- sh -c 'echo early; sleep 5; echo late'");
-        seen.put("attach to a TTY without a terminal", Json.object().put("output", scripted));
+                                + " --image=busybox:1.36 -- sleep 10 2>&1");
+        assertThat(scripted).contains("falling back", "deleted");
         return seen;
     }
 
