@@ -146,7 +146,7 @@
                         <exclude>META-INF/services/io.fabric8.kubernetes.api.model.KubernetesResource</exclude>
                       </excludes>
                     </filter>
-                    <!-- The JDK uses the first name resolver, which must be the store's. -->
+                    <!-- The JDK uses the first name resolver, which must be the command's. -->
                     <filter>
                       <artifact>dnsjava:dnsjava</artifact>
                       <excludes>

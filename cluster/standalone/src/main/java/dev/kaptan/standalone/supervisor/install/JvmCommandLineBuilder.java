@@ -115,14 +115,12 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
 
     /**
      * Returns a class path of files in {@code lib}. The JDK uses the first name resolver on it,
-     * which must be the store's, not dnsjava's.
+     * which must be the command's, not dnsjava's.
      */
     String classPath(Stream<String> names) {
         var jars = Objects.requireNonNullElse(installation.lib().toFile().list(), new String[0]);
         return Stream.concat(
-                        Stream.of(jars)
-                                .filter(jar -> jar.startsWith("kaptan-state-service-"))
-                                .sorted(),
+                        Stream.of(jars).filter(jar -> jar.startsWith("kaptan-cli-")).sorted(),
                         names)
                 .distinct()
                 .map(jar -> installation.lib() + File.separator + jar)
