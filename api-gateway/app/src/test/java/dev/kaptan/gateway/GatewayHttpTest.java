@@ -10,11 +10,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -277,25 +278,43 @@ class GatewayHttpTest {
         assertThat(response.body()).isEmpty();
     }
 
-    /** Over HTTP/2, some clients report a stream reset instead of an early response. */
-    @Test
-    void rejectsARequestWhoseBodyArrivesLater() throws Exception {
-        engine.on(
-                "/version",
-                request -> {
-                    throw ApiException.unknownPath();
-                });
+    /** Java's client discards a response if its upload fails. */
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP_2, /version, admin, 2, 200",
+        "HTTP_2, /version, admin, 1000000, 200",
+        "HTTP_2, /missing, admin, 2, 404",
+        "HTTP_2, /missing, admin, 1000000, 404",
+        "HTTP_2, /version, expired, 2, 401",
+        "HTTP_2, /missing, anonymous, 2, 403",
+        "HTTP_1_1, /version, admin, 2, 200",
+        "HTTP_1_1, /version, admin, 1000000, 200",
+        "HTTP_1_1, /missing, admin, 2, 404",
+        "HTTP_1_1, /missing, admin, 1000000, 404",
+        "HTTP_1_1, /version, expired, 2, 401",
+        "HTTP_1_1, /missing, anonymous, 2, 403",
+    })
+    void respondsBeforeTheRequestBodyArrives(
+            HttpClient.Version version, String path, String user, int bytes, int status)
+            throws Exception {
+        engine.on("/version", request -> ScriptedEngine.text("early"));
         var late = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
-        BodyPublisher body =
+        var content = BodyPublishers.ofByteArray(new byte[bytes]);
+        var body =
                 BodyPublishers.fromPublisher(
-                        subscriber ->
-                                late.execute(
-                                        () -> BodyPublishers.ofString("{}").subscribe(subscriber)),
-                        2);
-        var response =
-                admin.send(gateway.request("/version").POST(body).build(), BodyHandlers.ofString());
-        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
-        assertThat(response.statusCode()).isEqualTo(404);
+                        subscriber -> late.execute(() -> content.subscribe(subscriber)), bytes);
+        var request = gateway.request(path).version(version).POST(body);
+        if (user.equals("expired")) {
+            request.header("Authorization", "Bearer expired");
+        }
+        var client = user.equals("admin") ? admin : gateway.withoutCertificate();
+
+        var response = client.send(request.build(), BodyHandlers.ofString());
+
+        assertThat(response.version()).isEqualTo(version);
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.headers().allValues("Connection")).isEmpty();
+        assertThat(response.body()).contains(status == 200 ? "early" : "Failure");
     }
 
     @Test

@@ -129,6 +129,26 @@ class StalledClientsTest {
         }
     }
 
+    @Test
+    void aBodyThatFollowsItsResponseIsDiscarded() throws Exception {
+        try (var socket =
+                send("POST /version HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n")) {
+            awaitResponse(socket.getInputStream());
+            var next = "GET /missing HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(("2\r\n{}\r\n0\r\n\r\n" + next).getBytes(US_ASCII));
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(US_ASCII)
+                    .containsSubsequence("200 OK", "404 Not Found");
+        }
+    }
+
+    @Test
+    void aBodyThatNeverFollowsItsResponseClosesTheConnection() throws Exception {
+        try (var socket = send("POST /version HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n")) {
+            assertThat(socket.getInputStream().readAllBytes()).asString(US_ASCII).contains("v1");
+        }
+    }
+
     /** The combinations of watch protocol and way of disconnecting. */
     enum DisconnectMode {
         CLOSES_HTTP_1 {

@@ -21,15 +21,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow.Subscription;
+import java.util.concurrent.TimeUnit;
 
 /** A request that has arrived on a connection. */
 public final class JettyExchange extends Exchange {
+
+    private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(5);
 
     private final Request request;
     private final Response response;
@@ -152,16 +156,24 @@ public final class JettyExchange extends Exchange {
     }
 
     /**
-     * Jetty closes an HTTP/1.1 connection whose request body is unread, so the client must not
+     * Jetty closes an HTTP/1.1 connection whose request body is partly read, so the client must not
      * reuse it.
      */
     private void prepare(boolean last) {
         if (!response.isCommitted()) {
             response.setStatus(status());
-            if (last && !isMultiplexed() && !request.consumeAvailable()) {
+            if (last && !discardsBody() && !request.consumeAvailable()) {
                 response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
             }
         }
+    }
+
+    /**
+     * An HTTP/1.1 body that a handler has opened may have failed, and only the response's header
+     * can announce that the connection closes.
+     */
+    private boolean discardsBody() {
+        return in == null || isMultiplexed();
     }
 
     private boolean isMultiplexed() {
@@ -189,12 +201,37 @@ public final class JettyExchange extends Exchange {
     void complete(Callback done) {
         if (handedOver != null) {
             done.completeWith(handedOver);
-        } else if (out().isClosed()) {
-            done.succeeded();
+            return;
+        }
+        var sent = discardsBody() ? Callback.from(() -> discardBody(done), done::failed) : done;
+        if (out().isClosed()) {
+            sent.succeeded();
         } else {
             prepare(true);
-            response.write(true, out().drain(), done);
+            response.write(true, out().drain(), sent);
         }
+    }
+
+    /**
+     * Reads the rest of the request body after the response. Otherwise Jetty closes the connection
+     * or resets the stream, and a client whose upload fails may discard the response.
+     */
+    private void discardBody(Callback done) {
+        var discarded = new Callback.Completable();
+        try {
+            Content.Source.consumeAll(request, discarded);
+        } catch (RuntimeException readPending) {
+            discarded.failed(readPending);
+        }
+        discarded
+                .orTimeout(DISCARD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        done.succeeded();
+                    } else {
+                        abort(failure, done);
+                    }
+                });
     }
 
     /**
