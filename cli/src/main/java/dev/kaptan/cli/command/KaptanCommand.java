@@ -46,10 +46,13 @@ import dev.kaptan.cli.command.use.UiCommand;
 import dev.kaptan.cli.login.LoginCommand;
 import dev.kaptan.cli.options.CommandRunner;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.service.CommandErrors;
 import dev.kaptan.service.NativeImage;
 import dev.kaptan.standalone.admin.ClusterPlace;
 import dev.kaptan.standalone.platform.InterruptNotice;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -298,9 +301,13 @@ public final class KaptanCommand implements Runnable, CommandRunner {
     private static int fail(CommandLine command, Exception failure) {
         command.getErr()
                 .println(
-                        failure instanceof ParameterException invalid
-                                ? UsageErrorFormatter.describe(invalid)
-                                : "kaptan: " + CommandErrors.describe(failure));
+                        switch (failure) {
+                            case ParameterException invalid ->
+                                    UsageErrorFormatter.describe(invalid);
+                            case KubernetesClientException request ->
+                                    "kaptan: " + FailureMessage.of(request);
+                            default -> "kaptan: " + CommandErrors.describe(failure);
+                        });
         return 1;
     }
 

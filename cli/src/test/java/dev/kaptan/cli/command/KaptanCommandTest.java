@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.standalone.admin.ClusterAccess;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +131,19 @@ class KaptanCommandTest {
     void reportsAnInvalidCommandLineInOneLine(String line, String message) {
         assertThat(run(line)).isOne();
         assertThat(err.toString().lines()).containsExactly("kaptan: " + message);
+    }
+
+    @Test
+    void reportsTheCauseOfAFailedRequest() throws Exception {
+        var failure = KubernetesClientException.launderThrowable(new IOException("stream reset"));
+        var parser = KaptanCommand.parser().setErr(new PrintWriter(err, true));
+
+        int code =
+                parser.getExecutionExceptionHandler()
+                        .handleExecutionException(failure, parser, null);
+
+        assertThat(code).isOne();
+        assertThat(err.toString().lines()).containsExactly("kaptan: stream reset");
     }
 
     @Test

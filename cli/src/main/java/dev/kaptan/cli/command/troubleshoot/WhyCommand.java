@@ -3,13 +3,10 @@ package dev.kaptan.cli.command.troubleshoot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
-import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
-
-import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -103,8 +100,6 @@ public final class WhyCommand implements Callable<Integer> {
                         client.raw("/kaptan/why?" + query(), "POST", body).stripTrailing());
             }
             return 0;
-        } catch (KubernetesClientException e) {
-            throw new UserException(FailureMessage.of(e), e);
         }
     }
 
