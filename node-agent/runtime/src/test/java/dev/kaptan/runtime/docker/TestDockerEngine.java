@@ -38,13 +38,19 @@ final class TestDockerEngine implements AutoCloseable {
             containers.default_ulimits = ["nofile=4096", "nproc=4096"]
             engine.cgroup_manager = "cgroupfs"
             engine.events_logger = "file"
-            engine.helper_binaries_dir = ["$1/podman"]
+            engine.helper_binaries_dir = ["$0/bin", "$1/podman"]
             engine.runtime = "runc"
             engine.runtimes.runc = ["$1/runc"]
             network.firewall_driver = "nftables"
             network.network_config_dir = "$0/networks"
             END
-            mkdir -p .config/containers
+            mkdir -p .config/containers bin netavark
+            # Every Podman of root names one directory for netavark, where a stale entry breaks DNS for all.
+            cat >bin/netavark <<END
+            #!/bin/bash
+            exec "$1/podman/netavark" "\\${@/#\\/run\\/containers\\/networks/$0/netavark}"
+            END
+            chmod +x bin/netavark
             echo '{"default": [{"type": "insecureAcceptAnything"}]}' >.config/containers/policy.json
             export CONTAINERS_CONF=$0/containers.conf HOME=$0
             "$1/podman/podman" --conmon "$1/podman/conmon" --root "$0/data" --runroot "$0/run" --tmpdir "$0/tmp" system service --time 0 "unix://$0/docker.sock" &
