@@ -116,9 +116,17 @@ class ClientsIT {
         assertThat(failed.exitCode()).isEqualTo(5);
     }
 
-    /** The container has a TTY and kubectl has none, as in a script. */
+    /**
+     * The container has a TTY and kubectl has none, as in a script. kubectl reads the log only
+     * once, so a hook keeps it waiting until the line is printed.
+     */
     @Test
     void runWithATtyButNoTerminalFallsBackToTheLog() {
+        var hook =
+                """
+                {"spec": {"containers": [{"name": "scripted", "lifecycle": {"postStart": {"exec":
+                  {"command": ["sh", "-c", "until [ -e /printed ]; do sleep 0.1; done"]}}}}]}}
+                """;
         var run =
                 cluster.kubectl(
                         "run",
@@ -127,10 +135,13 @@ class ClientsIT {
                         "--rm",
                         "--restart=Never",
                         "--image=busybox:1.36",
+                        "--override-type=strategic",
+                        "--overrides=" + hook,
                         "--",
-                        "sleep",
-                        "8");
-        assertThat(run.orThrow()).contains("pod \"scripted\" deleted");
+                        "sh",
+                        "-c",
+                        "echo early; touch /printed; sleep 8");
+        assertThat(run.orThrow()).contains("early", "pod \"scripted\" deleted");
         assertThat(run.errors()).contains("falling back", "tty and stderr cannot both be true");
     }
 

@@ -173,9 +173,14 @@ class StreamComparisonTest {
                         cluster,
                         "sh",
                         "-c",
-                        "timeout 120 kubectl run scripted -it --rm --restart=Never"
-                                + " --image=busybox:1.36 -- sleep 10 2>&1");
-        assertThat(scripted).contains("falling back", "deleted");
+                        """
+                        timeout 120 kubectl run scripted -it --rm --restart=Never --image=busybox:1.36 \
+                          --override-type=strategic --overrides='{"spec": {"containers": [{"name": "scripted",
+                            "lifecycle": {"postStart": {"exec": {"command":
+                              ["sh", "-c", "until [ -e /printed ]; do sleep 0.1; done"]}}}}]}}' \
+                          -- sh -c 'echo early; touch /printed; sleep 10' 2>&1
+                        """);
+        assertThat(scripted).containsSubsequence("falling back", "early", "deleted");
         return seen;
     }
 
