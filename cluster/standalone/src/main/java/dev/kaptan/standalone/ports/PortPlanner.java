@@ -191,11 +191,18 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
                 .toList();
     }
 
-    /** Derives the address from the cluster IP, so that it is unique and never changes. */
+    /**
+     * Derives the address from the cluster IP, so that it is unique and never changes. The JDK does
+     * not bind a loopback address that ends in 255, so that one moves far out of its Service range.
+     */
     private static String ownAddress(String clusterIp) {
-        return IpAddress.isIpv4(clusterIp)
-                ? "127" + clusterIp.substring(clusterIp.indexOf('.'))
-                : PortForward.LOCALHOST;
+        if (!IpAddress.isIpv4(clusterIp)) {
+            return PortForward.LOCALHOST;
+        }
+        var octets = clusterIp.split("\\.", -1);
+        return octets[3].equals("255")
+                ? "127." + (Integer.parseInt(octets[1]) ^ 0x80) + "." + octets[2] + ".254"
+                : "127" + clusterIp.substring(clusterIp.indexOf('.'));
     }
 
     private static List<PortForward> forwards(

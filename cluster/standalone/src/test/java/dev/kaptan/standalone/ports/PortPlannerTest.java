@@ -11,9 +11,16 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -189,6 +196,23 @@ class PortPlannerTest {
                         "30001/TCP 10.96.0.1:80",
                         "127.96.0.2:8080/TCP 10.96.0.2:8080",
                         "30002/TCP 10.96.0.2:8080");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void everyClusterIpGivesAnAddressOfItsOwnThatCanBeBound() throws IOException {
+        var service = service(1, "LoadBalancer", port("TCP", 80, null));
+        var addresses = new HashSet<String>();
+        for (var prefix : List.of("10.96.0.", "10.96.255.", "10.97.0.", "10.111.255.")) {
+            for (int last = 0; last <= 255; last++) {
+                service.getSpec().setClusterIP(prefix + last);
+                var address = withoutRoot.balancerPortsOf(service).getFirst().hostAddress();
+                assertThat(addresses.add(address)).as(address).isTrue();
+                try (var socket = ServerSocketChannel.open(StandardProtocolFamily.INET)) {
+                    socket.bind(new InetSocketAddress(address, 0));
+                }
+            }
+        }
     }
 
     @Test
