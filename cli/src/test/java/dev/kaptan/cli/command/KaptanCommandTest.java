@@ -135,7 +135,7 @@ class KaptanCommandTest {
 
     @Test
     void reportsTheCauseOfAFailedRequest() throws Exception {
-        var failure = KubernetesClientException.launderThrowable(new IOException("stream reset"));
+        var failure = new KubernetesClientException("Failed", new IOException("stream reset"));
         var parser = KaptanCommand.parser().setErr(new PrintWriter(err, true));
 
         int code =
