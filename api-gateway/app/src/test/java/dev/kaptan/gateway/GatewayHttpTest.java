@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -158,6 +159,21 @@ class GatewayHttpTest {
         assertThat(over.body()).contains("Request entity too large: limit is 3145728");
     }
 
+    /** The body is larger than the buffers of both sockets. */
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void aPartlyReadBodyDoesNotLoseTheResponse(HttpClient.Version version) throws Exception {
+        engine.on(
+                PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));
+        var body = BodyPublishers.ofByteArray(new byte[32 << 20]);
+        var request = gateway.request(PODS).version(version).POST(body).build();
+
+        var response = admin.send(request, BodyHandlers.ofString());
+
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.headers().allValues("Connection")).isEmpty();
+    }
+
     @Test
     void rejectsABodyOfUnknownLengthOverThreeMebibytes() throws Exception {
         engine.on(
@@ -294,7 +310,7 @@ class GatewayHttpTest {
         "HTTP_1_1, /version, expired, 2, 401",
         "HTTP_1_1, /missing, anonymous, 2, 403",
     })
-    void respondsBeforeTheRequestBodyArrives(
+    void aLateRequestBodyDoesNotLoseTheResponse(
             HttpClient.Version version, String path, String user, int bytes, int status)
             throws Exception {
         engine.on("/version", request -> ScriptedEngine.text("early"));

@@ -121,6 +121,14 @@ public final class JettyExchange extends Exchange {
     }
 
     @Override
+    public void abandonBody() throws IOException {
+        if (in != null) {
+            in.skipNBytes(in.available()); // releases the stream's buffer
+            in = null;
+        }
+    }
+
+    @Override
     public String remoteAddress() {
         return Request.getRemoteAddr(request);
     }
@@ -169,7 +177,7 @@ public final class JettyExchange extends Exchange {
     }
 
     /**
-     * An HTTP/1.1 body that a handler has opened may have failed, and only the response's header
+     * An HTTP/1.1 body that a handler still holds may have failed, and only the response's header
      * can announce that the connection closes.
      */
     private boolean discardsBody() {

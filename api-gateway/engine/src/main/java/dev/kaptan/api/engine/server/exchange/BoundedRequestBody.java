@@ -17,7 +17,6 @@ import java.util.Objects;
 public final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
 
     private static final int LIMIT_BYTES = 3 * 1024 * 1024;
-    private static final int DISCARDED_BYTES = 16 * 1024 * 1024;
     private static final int PART_BYTES = 8 * 1024;
     private static final int RETRY_AFTER_SECONDS = 1;
 
@@ -67,7 +66,7 @@ public final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable 
         var part = new byte[PART_BYTES];
         for (int read = in.read(part); read >= 0; read = in.read(part)) {
             if (whole.size() + read > LIMIT_BYTES) {
-                discard(in);
+                exchange.abandonBody();
                 throw ApiException.requestEntityTooLarge(LIMIT_BYTES);
             }
             reserve(read);
@@ -76,19 +75,13 @@ public final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable 
         return whole.toByteArray();
     }
 
-    private void reserve(int bytes) {
+    private void reserve(int bytes) throws IOException {
         if (!memory.tryAcquire(user, bytes)) {
+            exchange.abandonBody();
             throw ApiException.tooManyRequests(
                     "Too many requests, please try again later.", RETRY_AFTER_SECONDS);
         }
         reservedBytes += bytes;
-    }
-
-    /**
-     * Drains the body, because a client whose upload is cut off may never read the error response.
-     */
-    private static void discard(InputStream in) throws IOException {
-        in.skip(DISCARDED_BYTES);
     }
 
     @Override

@@ -93,6 +93,12 @@ public abstract class Exchange {
     /** Returns the request body, which the transport closes. */
     public abstract InputStream in();
 
+    /**
+     * Leaves the rest of a partly read request body to the transport, which discards it after the
+     * response. Call it only if no read has failed or is in progress.
+     */
+    public void abandonBody() throws IOException {}
+
     /** Returns the client's numeric IP address. */
     public abstract String remoteAddress();
 
