@@ -1,11 +1,14 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.supervisor.ControlServer;
 import dev.kaptan.standalone.supervisor.ControlSocket;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -105,8 +108,13 @@ final class ControlRequestQueue implements AutoCloseable {
         try {
             return List.of(request.response().get());
         } catch (ExecutionException e) {
+            // CommandErrors also serves the supervisor, whose class path lacks fabric8.
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IOException(
-                    CommandErrors.describe(Objects.requireNonNullElse(e.getCause(), e)), e);
+                    cause instanceof KubernetesClientException
+                            ? FailureMessage.of(cause)
+                            : CommandErrors.describe(cause),
+                    e);
         }
     }
 

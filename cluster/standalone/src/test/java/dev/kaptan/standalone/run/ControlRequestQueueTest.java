@@ -1,18 +1,23 @@
 package dev.kaptan.standalone.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.standalone.supervisor.ClusterHandle;
+import dev.kaptan.standalone.supervisor.ControlSocket;
 import dev.kaptan.standalone.supervisor.install.Installation;
 import dev.kaptan.testing.Polling;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +48,21 @@ class ControlRequestQueueTest {
         }
         assertThat(printed.toString(UTF_8))
                 .isEqualTo("Waiting until Kaptan has saved or loaded a snapshot.\n");
+    }
+
+    @Test
+    void aCommandGetsTheCauseOfAFailedApiRequest() throws Exception {
+        var layout = new ClusterHandle(new Installation(directory, null), directory).layout();
+        try (var queue = ControlRequestQueue.listen(layout, Map.of());
+                var threads = Executors.newSingleThreadExecutor()) {
+            var command =
+                    threads.submit(() -> new ControlSocket(layout.clusterSocket()).call("save"));
+
+            queue.await(Duration.ofMinutes(1))
+                    .reject(new KubernetesClientException("Failed", new IOException("reset")));
+
+            assertThatThrownBy(command::get).cause().hasMessage("reset");
+        }
     }
 
     @Test
