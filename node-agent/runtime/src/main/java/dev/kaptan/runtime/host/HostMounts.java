@@ -1,17 +1,22 @@
 package dev.kaptan.runtime.host;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Inspects and changes the host's mounts. Mounting requires privileges that not every agent has.
@@ -64,14 +69,16 @@ public final class HostMounts {
      */
     record Entry(String id, String source, Path point, boolean shared) {}
 
+    /** Reads bytes and not text, because a mount point need not be valid in any encoding. */
     static List<Entry> read(Path mountinfo) throws IOException {
-        return Files.readAllLines(mountinfo).stream()
+        return Stream.of(Files.readString(mountinfo, ISO_8859_1).split("\n", -1))
+                .filter(line -> !line.isEmpty())
                 .map(line -> List.of(line.split(" ", -1)))
                 .map(fields ->
                         new Entry(
                                 fields.getFirst(),
                                 fields.get(2) + " " + fields.get(3),
-                                Path.of(unescaped(fields.get(4))),
+                                path(unescaped(fields.get(4))),
                                 fields.subList(6, fields.indexOf("-")).stream()
                                         .anyMatch(tag -> tag.startsWith("shared:"))))
                 .toList();
@@ -124,6 +131,12 @@ public final class HostMounts {
                 .map(Entry::point)
                 .filter(path -> path.startsWith(real))
                 .toList();
+    }
+
+    /** Returns the path with one byte for each character. Only a URI bypasses the locale. */
+    private static Path path(String bytes) {
+        var encoded = HexFormat.of().withPrefix("%").formatHex(bytes.getBytes(ISO_8859_1));
+        return Path.of(URI.create("file:///" + encoded));
     }
 
     /** Decodes the octal escapes that the kernel uses for whitespace and backslashes. */

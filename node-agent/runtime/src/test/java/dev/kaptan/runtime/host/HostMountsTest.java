@@ -3,15 +3,39 @@ package dev.kaptan.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 class HostMountsTest {
 
     @TempDir Path directory;
+
+    /** Any user or container can add a mount to the table. Each character stands for one byte. */
+    @ParameterizedTest
+    @CsvSource({
+        "/, /",
+        "/mnt/a\\040b\\012c\\134, /mnt/a%20b%0Ac%5C",
+        "/mnt/100%25, /mnt/100%2525",
+        "/mnt/caf\u00c3\u00a9, /mnt/caf%C3%A9",
+        "/mnt/caf\u00e9, /mnt/caf%E9",
+        "'/mnt/a\rb', /mnt/a%0Db",
+    })
+    void readsAMountPointWithAnyName(String listed, String encoded) throws Exception {
+        var table = "1 0 8:1 / / rw - ext4 disk rw\n2 1 0:9 / %s rw - tmpfs none rw\n";
+        var file = directory.resolve("mountinfo");
+        Files.writeString(file, table.formatted(listed), ISO_8859_1);
+
+        assertThat(HostMounts.read(file).stream().map(HostMounts.Entry::point))
+                .containsExactly(Path.of("/"), Path.of(URI.create("file://" + encoded)));
+    }
 
     @Test
     void findsMountsBelowADirectoryThatIsReachedByALink() throws Exception {
