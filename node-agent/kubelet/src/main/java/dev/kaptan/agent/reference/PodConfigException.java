@@ -15,6 +15,13 @@ public final class PodConfigException extends RuntimeException {
         return new PodConfigException(message);
     }
 
+    /** The cause is not shown to the Pod's owner, because it may name paths of the host. */
+    public static PodConfigException of(String message, Throwable cause) {
+        var failure = new PodConfigException(message);
+        failure.initCause(cause);
+        return failure;
+    }
+
     public static PodConfigException notFound(String resource, String name) {
         return new PodConfigException("%s \"%s\" not found".formatted(resource, name));
     }

@@ -186,7 +186,8 @@ public final class ContainerMountResolver {
                             .formatted(
                                     creates ? "create subPath directory" : "prepare subPath",
                                     volume.getName(),
-                                    container.name()));
+                                    container.name()),
+                    e);
         }
     }
 
