@@ -59,6 +59,13 @@ class OneMechanismTest {
     }
 
     @Test
+    void kubernetesClientsReleaseTheirConnections() throws IOException {
+        assertThat(classesWith("new KubernetesClientBuilder"))
+                .as("use KubernetesClientFactory; a test's client has the user's own transport")
+                .containsExactlyInAnyOrder("KubernetesClientFactory", "ClientFactory");
+    }
+
+    @Test
     void aCommandReportsAMistakeAsOne() throws IOException {
         assertThat(
                         classesWith(

@@ -1,14 +1,12 @@
 package dev.kaptan.cli.command.hidden;
 
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.NameValidatingClient;
-import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ComponentKeyDistributor;
 import dev.kaptan.standalone.pki.PkiSecretStore;
-
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +86,7 @@ public final class PkiCommand implements Callable<Integer> {
         if (keys == null) {
             throw new UserException("--secrets requires --keys");
         }
-        try (var client =
-                NameValidatingClient.of(
-                        new KubernetesClientBuilder()
-                                .withKubernetesSerialization(ModelSerialization.SHARED)
-                                .build())) {
+        try (var client = NameValidatingClient.of(KubernetesClientFactory.builder().build())) {
             var stored = new PkiSecretStore(client, secrets);
             stored.restore(out);
             generate(subjects);

@@ -2,11 +2,10 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.NameValidatingClient;
-import dev.kaptan.client.json.ModelSerialization;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +38,6 @@ public final class ApiClientFactory {
         config.setConnectionTimeout(20_000);
         config.setRequestTimeout(20_000);
         return NameValidatingClient.of(
-                new KubernetesClientBuilder()
-                        .withConfig(config)
-                        .withKubernetesSerialization(ModelSerialization.SHARED)
-                        .build());
+                KubernetesClientFactory.builder().withConfig(config).build());
     }
 }

@@ -33,6 +33,16 @@ public final class KubernetesClientFactory {
     private KubernetesClientFactory() {}
 
     /**
+     * Returns a builder for one client, which releases its connections when it is closed. A client
+     * from fabric8's own builder leaves them to the garbage collector.
+     */
+    public static KubernetesClientBuilder builder() {
+        return new KubernetesClientBuilder()
+                .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT))
+                .withKubernetesSerialization(ModelSerialization.SHARED);
+    }
+
+    /**
      * Creates a client without contacting the server, so the server need not be running yet.
      *
      * @param component the caller's name in the server's audit log, without the prefix {@code
@@ -75,9 +85,7 @@ public final class KubernetesClientFactory {
         config.setRequestRetryBackoffLimit(0);
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
         disableTokenRefresh(config);
-        var builder =
-                new KubernetesClientBuilder()
-                        .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT));
+        var builder = builder();
         if (local != null) {
             // The server enforces the timeout. fabric8's would wake a timer thread for each
             // request.
@@ -92,7 +100,6 @@ public final class KubernetesClientFactory {
                                         .addOrReplaceInterceptor(
                                                 AsciiWatchInterceptor.NAME, WATCHES)
                                         .addOrReplaceInterceptor(REQUESTS, requests))
-                        .withKubernetesSerialization(ModelSerialization.SHARED)
                         .build());
     }
 
@@ -132,9 +139,7 @@ public final class KubernetesClientFactory {
                         .withUsername(null)
                         .withPassword(null)
                         .build();
-        var builder =
-                new KubernetesClientBuilder()
-                        .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT));
+        var builder = builder();
         if (client.getHttpClient().newBuilder()
                 instanceof InProcessHttpClient.ClientBuilder local) {
             builder.withHttpClientFactory(local.getClientFactory());
