@@ -35,6 +35,24 @@ class TwoClustersIT {
         }
     }
 
+    @Test
+    void aClusterOnDockerAvoidsThePodsOfAnEmbeddedEngine() {
+        try (var embedded = LaunchedCluster.up(1, "--engine=embedded")) {
+            runPod(embedded);
+            try (var docker = LaunchedCluster.up(1)) {
+                assertThat(runPod(docker)).isNotEqualTo(runPod(embedded));
+            }
+        }
+    }
+
+    /** Returns the node's Pod CIDR, once a new Pod is ready. */
+    private static String runPod(LaunchedCluster cluster) {
+        cluster.get("delete", "pod", "hello", "--ignore-not-found");
+        cluster.get("run", "hello", "--image=kaptan.dev/hello:1");
+        cluster.get("wait", "--for=condition=Ready", "--timeout=2m", "pod/hello");
+        return cluster.get("get", "nodes", "-o", "jsonpath={.items[0].spec.podCIDR}");
+    }
+
     private static String api(LaunchedCluster cluster) {
         return cluster.get("get", "service", "kubernetes", "-o", "jsonpath={.spec.clusterIP}");
     }

@@ -37,7 +37,8 @@ public record ClusterNetworkSelector(
     public static ClusterNetworkSelector onThisHost(Path dataDirectory, ClusterConfig config)
             throws IOException {
         var allocator = ServiceCidrAllocator.of(dataDirectory);
-        var host = HostNetworks.read();
+        var claimed = EmbeddedEngine.rangesOfOthers(EngineSelector.directory(dataDirectory));
+        var host = HostNetworks.read().reserving(claimed);
         var selector = new ClusterNetworkSelector(allocator, config, host);
         var family = selector.family();
         if (family == ClusterIpFamily.IPV4 || selector.isSimulated()) {
@@ -180,13 +181,20 @@ public record ClusterNetworkSelector(
     /** Prefers the network that all clusters on a Docker engine share, whose bridge may exist. */
     private static IpPrefix dockerRange(@Nullable IpPrefix requested, HostNetworks host) {
         var shared = NodeEngine.Docker.POD_RANGE;
-        boolean usable =
-                host.conflict(shared) == null
-                        || host.reserved().contains(new IpPrefix(shared.gateway(), 32));
+        boolean usable = host.conflict(shared) == null || hasDockerBridge(shared, host);
         if (usable && (requested == null || requested.equals(shared))) {
             return shared;
         }
         return ownDockerRange(requested, host);
+    }
+
+    /** An embedded engine's bridge has the same route and address, but it also claims the range. */
+    private static boolean hasDockerBridge(IpPrefix range, HostNetworks host) {
+        return host.routes().contains(range)
+                && host.reserved().contains(new IpPrefix(range.gateway(), 32))
+                && host.reserved().stream()
+                        .filter(range::overlaps)
+                        .allMatch(each -> each.prefix() == 32);
     }
 
     private static IpPrefix ownDockerRange(@Nullable IpPrefix requested, HostNetworks host) {

@@ -32,6 +32,14 @@ class ClusterNetworkSelectorTest {
 
     /** Returns the Pod CIDR, the Service CIDR and the load balancer range. */
     private String choose(String pods, String services, String... routes) {
+        return choose(pods, services, new HostNetworks(prefixes(routes), List.of()));
+    }
+
+    private static List<IpPrefix> prefixes(String... ranges) {
+        return Stream.of(ranges).map(IpPrefix::parseIpv4).toList();
+    }
+
+    private String choose(String pods, String services, HostNetworks host) {
         var config =
                 ClusterConfig.DEFAULTS.with(
                         Map.of(
@@ -49,8 +57,7 @@ class ClusterNetworkSelectorTest {
                                 directory.resolve("data"),
                                 new CidrClaims(directory.resolve("claims/services"))),
                         config,
-                        new HostNetworks(
-                                Stream.of(routes).map(IpPrefix::parseIpv4).toList(), List.of()));
+                        host);
         var engine = selector.engine();
         return engine.podRange() + " " + String.join(" ", selector.services(engine, null).ranges());
     }
@@ -77,6 +84,20 @@ class ClusterNetworkSelectorTest {
     void dockersPodsAvoidANetworkOfTheHost() {
         assertThat(choose("none", "none", "10.244.7.0/24"))
                 .startsWith("10.245.0.0/16 10.96.0.0/16");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "Docker's bridge,           10.244.0.0/16, 10.244.0.1/32,               10.244.0.0/16",
+        "a running embedded engine, 10.244.0.0/16, 10.244.0.1/32 10.244.0.0/16, 10.245.0.0/16",
+        "stopped embedded engines,  192.0.2.0/24,  10.244.0.0/16 10.245.0.0/16, 10.246.0.0/16",
+        "Flannel's bridge,          10.244.0.0/24, 10.244.0.1/32,               10.245.0.0/16",
+    })
+    void dockersPodsShareOnlyDockersBridge(
+            String neighbor, String route, String reserved, String chosen) {
+        var host = new HostNetworks(prefixes(route), prefixes(reserved.split(" ", -1)));
+
+        assertThat(choose("none", "none", host)).startsWith(chosen);
     }
 
     @ParameterizedTest

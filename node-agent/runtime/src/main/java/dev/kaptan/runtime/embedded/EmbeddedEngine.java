@@ -107,6 +107,11 @@ public final class EmbeddedEngine {
         }
     }
 
+    /** Returns the ranges that the host's other embedded engines have claimed, running or not. */
+    public static List<IpPrefix> rangesOfOthers(Path directory) {
+        return PodCidrAllocator.ofHost().claims().ofOthers(directory);
+    }
+
     /** Returns the Pod CIDR that the engine has already claimed, or null. */
     public static @Nullable IpPrefix claimedPodRange(Path directory) {
         try {

@@ -48,13 +48,13 @@ public record CidrClaims(Path directory) {
         return List.copyOf(otherOwners(owner).keySet());
     }
 
-    /** Returns the other owners that still exist, by their ranges. */
+    /** Returns the other owners that still exist, or that this user cannot see, by their ranges. */
     public Map<IpPrefix, Path> otherOwners(Path owner) {
         var owners = new LinkedHashMap<IpPrefix, Path>();
         for (var name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
             try {
                 var present = Path.of(Files.readString(directory.resolve(name)));
-                if (!present.equals(owner) && present.isAbsolute() && Files.isDirectory(present)) {
+                if (!present.equals(owner) && present.isAbsolute() && !Files.notExists(present)) {
                     owners.put(
                             IpPrefix.parseIpv4(
                                     name.contains("_")
