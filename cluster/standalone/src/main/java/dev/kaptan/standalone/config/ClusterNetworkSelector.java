@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -113,7 +114,11 @@ public record ClusterNetworkSelector(
                 EngineSelector.of(
                         allocator.dataDirectory(),
                         name,
-                        place -> embeddedRange(place, isNew ? requested : null, rest));
+                        place ->
+                                embeddedRange(
+                                        place,
+                                        isNew ? requested : null,
+                                        rest.reserving(dockerRanges())));
         var family = family();
         requireSupport(engine, family, config.isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS));
         // The shared Docker network has only IPv4, so a restored dual-stack cluster leaves it too.
@@ -167,6 +172,29 @@ public record ClusterNetworkSelector(
         if (requested != null && !requested.equals(engine.podRange())) {
             throw cannotChange(ClusterSetting.POD_CIDR, engine.podRange());
         }
+    }
+
+    /**
+     * Returns the Pod CIDRs of the other clusters on Docker. The routes do not show one while its
+     * cluster starts, or after {@code docker network prune}.
+     */
+    List<IpPrefix> dockerRanges() {
+        var ranges = new ArrayList<IpPrefix>();
+        for (var other : allocator.claims().otherOwners(allocator.dataDirectory()).values()) {
+            try {
+                var metadata = ClusterMetadata.read(other);
+                if (!metadata.isSimulated()
+                        && EmbeddedEngine.claimedPodRange(EngineSelector.directory(other))
+                                == null) {
+                    var own = metadata.podCidr();
+                    ranges.add(
+                            own == null ? NodeEngine.Docker.POD_RANGE : IpPrefix.parseSubnet(own));
+                }
+            } catch (RuntimeException damaged) {
+                // That cluster cannot start, and must not keep this one from starting.
+            }
+        }
+        return ranges;
     }
 
     private static IpPrefix embeddedRange(

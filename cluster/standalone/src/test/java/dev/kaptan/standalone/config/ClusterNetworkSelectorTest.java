@@ -86,6 +86,34 @@ class ClusterNetworkSelectorTest {
                 .startsWith("10.245.0.0/16 10.96.0.0/16");
     }
 
+    @Test
+    void aClusterOnDockerHoldsItsRangeBeforeItHasABridge() throws IOException {
+        neighbor("simulated", "simulated", "none");
+        neighbor("shared", DOCKER, "none");
+        neighbor("own", DOCKER, "10.8.0.0/20");
+        neighbor("damaged", DOCKER, "10.9.0.0/20");
+        Files.writeString(directory.resolve("damaged/metadata.yaml"), "[");
+
+        assertThat(selector("none", "embedded").dockerRanges())
+                .containsExactlyInAnyOrderElementsOf(prefixes("10.244.0.0/16", "10.8.0.0/20"));
+    }
+
+    private void neighbor(String name, String engine, String pods) throws IOException {
+        var selector =
+                new ClusterNetworkSelector(
+                        new ServiceCidrAllocator(
+                                Files.createDirectory(directory.resolve(name)),
+                                new CidrClaims(directory.resolve("claims/services"))),
+                        ClusterConfig.DEFAULTS.with(
+                                Map.of(
+                                        ClusterSetting.ENGINE,
+                                        engine,
+                                        ClusterSetting.POD_CIDR,
+                                        pods)),
+                        new HostNetworks(List.of(), List.of()));
+        selector.services(selector.engine(), null);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "Docker's bridge,           10.244.0.0/16, 10.244.0.1/32,               10.244.0.0/16",
