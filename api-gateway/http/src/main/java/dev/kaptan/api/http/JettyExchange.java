@@ -35,10 +35,14 @@ public final class JettyExchange extends Exchange {
 
     private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(5);
 
+    /** For an upload that a handler has accepted at first. It may be large, and the link slow. */
+    private static final Duration ABANDONED_TIMEOUT = Duration.ofMinutes(1);
+
     private final Request request;
     private final Response response;
     private final Executor threads;
     private @Nullable InputStream in;
+    private Duration discardTimeout = DISCARD_TIMEOUT;
     private Callback.@Nullable Completable handedOver;
 
     /**
@@ -125,6 +129,7 @@ public final class JettyExchange extends Exchange {
         if (in != null) {
             in.skipNBytes(in.available()); // releases the stream's buffer
             in = null;
+            discardTimeout = ABANDONED_TIMEOUT;
         }
     }
 
@@ -232,7 +237,7 @@ public final class JettyExchange extends Exchange {
             discarded.failed(readPending);
         }
         discarded
-                .orTimeout(DISCARD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(discardTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((result, failure) -> {
                     if (failure == null) {
                         done.succeeded();
