@@ -175,6 +175,15 @@ class GatewayHttpTest {
     }
 
     @Test
+    void stopsDiscardingAHugeBody() throws Exception {
+        engine.on(
+                PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));
+        var client = new RawHttpsClient(gateway, "CN=admin,O=system:masters");
+
+        assertThat(client.upload(PODS, 256 << 20)).isLessThan(128 << 20);
+    }
+
+    @Test
     void rejectsABodyOfUnknownLengthOverThreeMebibytes() throws Exception {
         engine.on(
                 PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));

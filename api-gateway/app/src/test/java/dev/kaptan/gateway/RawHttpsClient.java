@@ -17,6 +17,24 @@ final class RawHttpsClient {
         port = gateway.port();
     }
 
+    /** Posts a body without regard to the response. Returns the bytes that the server took. */
+    long upload(String path, int bytes) throws IOException {
+        var head = "POST " + path + " HTTP/1.1\r\nHost: a\r\nContent-Length: " + bytes + "\r\n\r\n";
+        var part = new byte[1 << 16];
+        long sent = 0;
+        try (var socket = tls.getSocketFactory().createSocket("127.0.0.1", port)) {
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+            try {
+                for (; sent < bytes; sent += part.length) {
+                    socket.getOutputStream().write(part);
+                }
+            } catch (IOException closed) {
+                // The count shows where.
+            }
+        }
+        return sent;
+    }
+
     /** Sends the request and returns the first bytes of the response. */
     String exchange(String request) throws IOException {
         try (var socket = (SSLSocket) tls.getSocketFactory().createSocket("127.0.0.1", port)) {

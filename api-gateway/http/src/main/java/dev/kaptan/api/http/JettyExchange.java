@@ -38,6 +38,8 @@ public final class JettyExchange extends Exchange {
     /** For an upload that a handler has accepted at first. It may be large, and the link slow. */
     private static final Duration ABANDONED_TIMEOUT = Duration.ofMinutes(1);
 
+    private static final long DISCARD_LIMIT_BYTES = 64 << 20;
+
     private final Request request;
     private final Response response;
     private final Executor threads;
@@ -231,8 +233,18 @@ public final class JettyExchange extends Exchange {
      */
     private void discardBody(Callback done) {
         var discarded = new Callback.Completable();
+        long limit = Request.getContentBytesRead(request) + DISCARD_LIMIT_BYTES;
+        var rest =
+                new Request.Wrapper(request) {
+                    @Override
+                    public Content.@Nullable Chunk read() {
+                        return Request.getContentBytesRead(request) > limit
+                                ? Content.Chunk.from(new IOException("too much to discard"))
+                                : super.read();
+                    }
+                };
         try {
-            Content.Source.consumeAll(request, discarded);
+            Content.Source.consumeAll(rest, discarded);
         } catch (RuntimeException readPending) {
             discarded.failed(readPending);
         }

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 public final class FakeExchange extends Exchange {
 
     public final List<String> sent = new ArrayList<>();
+    InputStream body = InputStream.nullInputStream();
+    boolean abandoned;
     private final String address;
     private final Map<String, String> headers;
 
@@ -41,12 +43,17 @@ public final class FakeExchange extends Exchange {
 
     @Override
     public long contentLength() {
-        return 0;
+        return -1;
     }
 
     @Override
     public InputStream in() {
-        return InputStream.nullInputStream();
+        return body;
+    }
+
+    @Override
+    public void abandonBody() {
+        abandoned = true;
     }
 
     @Override
