@@ -114,11 +114,7 @@ public record ClusterNetworkSelector(
                 EngineSelector.of(
                         allocator.dataDirectory(),
                         name,
-                        place ->
-                                embeddedRange(
-                                        place,
-                                        isNew ? requested : null,
-                                        rest.reserving(dockerRanges())));
+                        place -> embeddedRange(place, isNew ? requested : null, rest));
         var family = family();
         requireSupport(engine, family, config.isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS));
         // The shared Docker network has only IPv4, so a restored dual-stack cluster leaves it too.
@@ -197,13 +193,16 @@ public record ClusterNetworkSelector(
         return ranges;
     }
 
-    private static IpPrefix embeddedRange(
-            Path place, @Nullable IpPrefix requested, HostNetworks host) {
-        if (requested != null && EmbeddedEngine.claimedPodRange(place) == null) {
-            requireFree("--pod-cidr " + requested, requested, host);
+    private IpPrefix embeddedRange(Path place, @Nullable IpPrefix requested, HostNetworks host) {
+        if (EmbeddedEngine.claimedPodRange(place) != null) {
+            return EmbeddedEngine.podRange(place, host);
+        }
+        var rest = host.reserving(dockerRanges());
+        if (requested != null) {
+            requireFree("--pod-cidr " + requested, requested, rest);
             EmbeddedEngine.usePodRange(place, requested);
         }
-        return EmbeddedEngine.podRange(place, host);
+        return EmbeddedEngine.podRange(place, rest);
     }
 
     /** Prefers the network that all clusters on a Docker engine share, whose bridge may exist. */

@@ -96,6 +96,8 @@ class ClusterNetworkSelectorTest {
 
         assertThat(selector("none", "embedded").dockerRanges())
                 .containsExactlyInAnyOrderElementsOf(prefixes("10.244.0.0/16", "10.8.0.0/20"));
+        assertThatThrownBy(() -> neighbor("embedded", "embedded", "10.8.1.0/24"))
+                .hasMessageContaining("--pod-cidr 10.8.1.0/24 overlaps 10.8.0.0/20");
     }
 
     private void neighbor(String name, String engine, String pods) throws IOException {
