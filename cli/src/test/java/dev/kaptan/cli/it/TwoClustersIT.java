@@ -36,7 +36,7 @@ class TwoClustersIT {
     }
 
     @Test
-    void aClusterOnDockerAvoidsThePodsOfAnEmbeddedEngine() {
+    void clustersOnBothEnginesRunPodsSideBySide() {
         try (var embedded = LaunchedCluster.up(1, "--engine=embedded")) {
             runPod(embedded);
             try (var docker = LaunchedCluster.up(1)) {
