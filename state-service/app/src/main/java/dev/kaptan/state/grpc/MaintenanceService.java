@@ -124,8 +124,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     var call =
                             new SnapshotStreamer(
                                     (ServerCallStreamObserver<SnapshotResponse>) client);
-                    calls.executor().execute(() -> call.stream(store.local(), request));
+                    calls.executor().execute(() -> calls.run(client, () -> backUp(call, request)));
                 });
+    }
+
+    /** A restarted member has only its last snapshot until a quorum confirms its log. */
+    private void backUp(SnapshotStreamer call, SnapshotRequest request) {
+        store.catchUp();
+        call.stream(store.local(), request);
     }
 
     @Override

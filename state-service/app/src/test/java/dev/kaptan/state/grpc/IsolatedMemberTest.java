@@ -1,11 +1,14 @@
 package dev.kaptan.state.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.protobuf.ByteString;
 
 import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.PutRequest;
+import dev.kaptan.etcd.api.SnapshotRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.state.lease.ForwardingLeaseTracker;
@@ -22,6 +25,8 @@ import dev.kaptan.state.store.StoreStateMachine;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +58,10 @@ class IsolatedMemberTest {
         group.assignAddresses("a", "b", "c");
         group.restart("b");
         group.restart("c");
+        startNode();
+    }
+
+    private void startNode() throws IOException {
         StorageEngine engine =
                 host -> {
                     var log = group.open("a", host);
@@ -86,6 +95,26 @@ class IsolatedMemberTest {
         makeLeader("a");
         loseAndRestoreQuorum(patient);
         patient.cancel();
+    }
+
+    @Test
+    void aMemberThatRestartsAloneRefusesABackupOfItsLastSnapshot() throws Exception {
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+        makeLeader("b");
+        KVGrpc.newBlockingStub(channel).put(put);
+        group.stop("b");
+        group.stop("c");
+        channel.shutdownNow();
+        node.close();
+        startNode();
+
+        var backup =
+                MaintenanceGrpc.newBlockingStub(channel)
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+
+        assertThatExceptionOfType(StatusRuntimeException.class)
+                .isThrownBy(backup::next)
+                .matches(failure -> failure.getStatus().getCode() == Status.Code.UNAVAILABLE);
     }
 
     private void loseAndRestoreQuorum(WatchClient patient) throws Exception {
