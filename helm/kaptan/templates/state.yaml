@@ -50,6 +50,7 @@ spec:
         - --kaptan.state.listen=0.0.0.0:2379
         - --kaptan.state.advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}-state.{{ .Release.Namespace }}.svc:2379
         {{- include "kaptan.management" . | nindent 8 }}
+        - --server.port=2381
         - --kaptan.state.tls.certificate=/keys/etcd-server.crt
         - --kaptan.state.tls.key=/keys/etcd-server.key
         - --kaptan.state.tls.client-ca=/keys/etcd-ca.crt

@@ -4,7 +4,8 @@ spring:
   threads.virtual.enabled: true
 server:
   address: 127.0.0.1
-  port: 2381
+  # This port has no authentication, so it is open only on request.
+  port: -1
 management:
   endpoints:
     web:

@@ -7,4 +7,4 @@ kaptan:
       key: /keys/etcd-server.key
       client-ca: /keys/etcd-ca.crt
 # Prometheus scrapes this port, which only the network `store` reaches.
-server.address: 0.0.0.0
+server: {address: 0.0.0.0, port: 2381}

@@ -28,6 +28,7 @@ public final class ServiceTraining {
     private static final String SERVER = "https://127.0.0.1:6443";
     private static final String STATE =
             """
+            server.port=2381
             state.data-dir=~/state
             state.tls.certificate=~/pki/etcd/server.crt
             state.tls.key=~/pki/etcd/server.key
@@ -152,7 +153,8 @@ public final class ServiceTraining {
     /** Expands properties below {@code kaptan}, in which {@code ~} stands for the directory. */
     private static String[] properties(String lines, Path directory) {
         return lines.lines()
-                .map(each -> "--kaptan." + each.replace("~", directory.toString()))
+                .map(each -> each.startsWith("server.") ? each : "kaptan." + each)
+                .map(each -> "--" + each.replace("~", directory.toString()))
                 .toArray(String[]::new);
     }
 }

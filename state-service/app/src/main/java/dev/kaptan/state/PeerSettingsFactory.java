@@ -38,10 +38,13 @@ final class PeerSettingsFactory {
         if (listen == null) {
             return null;
         }
-        return new RatisSettings.TransportSettings(
-                StateSettingsFactory.address("peer-listen", listen),
-                tls(properties.peerTls()),
-                properties.electionTimeout());
+        var address = StateSettingsFactory.address("peer-listen", listen);
+        var tls = tls(properties.peerTls());
+        if (tls == null && !properties.allowAnonymous()) {
+            throw StateSettingsFactory.unprotected(
+                    "peer-tls.ca", listen, "peer-tls.certificate and peer-tls.key");
+        }
+        return new RatisSettings.TransportSettings(address, tls, properties.electionTimeout());
     }
 
     private static List<RatisSettings.Peer> parseInitialCluster(

@@ -49,7 +49,11 @@ public final class StateNodes {
                             .withLazy(embedded && properties.peerListen() == null),
                     StateSettingsFactory.retention(properties),
                     metrics,
-                    recovered);
+                    client -> {
+                        StateSettingsFactory.requireClientCredentials(
+                                properties, client.isAuthEnabled());
+                        recovered.accept(client);
+                    });
         } catch (IOException e) {
             throw toInvalidSetting(properties, e);
         }

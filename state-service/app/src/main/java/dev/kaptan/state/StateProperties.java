@@ -16,6 +16,8 @@ import java.util.List;
  *     a plugin such as {@code postgresql}
  * @param dataDir the directory of the log and the snapshots
  * @param listen the {@code host:port} for clients
+ * @param allowAnonymous whether the client and peer ports may serve callers without a credential,
+ *     who can then read and change all data
  * @param name this member's name
  * @param clusterToken distinguishes clusters on the same network
  * @param peerListen the {@code host:port} for other members; if unset, this member runs alone
@@ -42,6 +44,7 @@ public record StateProperties(
         @DefaultValue(RATIS) String engine,
         @DefaultValue("data/state") Path dataDir,
         @DefaultValue("127.0.0.1:2379") String listen,
+        @DefaultValue("false") boolean allowAnonymous,
         @DefaultValue("default") String name,
         @DefaultValue("kaptan") String clusterToken,
         @DefaultValue Tls tls,
@@ -95,14 +98,16 @@ public record StateProperties(
      *
      * @param certificate the serving certificate
      * @param key the private key of that certificate
-     * @param clientCa the CA that signs client certificates; if unset, clients need no certificate
+     * @param clientCa the CA that signs client certificates; required unless etcd's authentication
+     *     is enabled or {@code allow-anonymous} is set
      */
     // clientCa is a String because Spring binds an empty Path as null, which would disable client
     // authentication.
     public record Tls(@Nullable Path certificate, @Nullable Path key, @Nullable String clientCa) {}
 
     /**
-     * The PEM files for peer TLS. Set all three, or none for plaintext.
+     * The PEM files for peer TLS. Set all three. With {@code allow-anonymous}, none means
+     * plaintext.
      *
      * @param certificate this member's server and client certificate, which must be valid for its
      *     host in {@code initial-cluster}

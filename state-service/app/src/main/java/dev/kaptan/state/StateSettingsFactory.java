@@ -54,6 +54,25 @@ final class StateSettingsFactory {
                         : properties.quota().toBytes());
     }
 
+    /**
+     * Rejects a client port that would serve callers without a credential, unless that was chosen.
+     *
+     * @param authEnabled whether the stored data has etcd's authentication enabled
+     */
+    static void requireClientCredentials(StateProperties properties, boolean authEnabled) {
+        if (properties.tls().clientCa() == null && !authEnabled && !properties.allowAnonymous()) {
+            throw unprotected("tls.client-ca", properties.listen(), "tls.certificate and tls.key");
+        }
+    }
+
+    static InvalidSettingException unprotected(String ca, String address, String identity) {
+        return new InvalidSettingException(
+                ca,
+                ("is missing, so anyone who reaches %s could read and change all data; set it with"
+                                + " %s, or set kaptan.state.allow-anonymous=true")
+                        .formatted(address, identity));
+    }
+
     private static String clusterToken(StateProperties properties) {
         try {
             return ClusterTokenFile.of(properties.dataDir(), properties.clusterToken());
@@ -130,10 +149,7 @@ final class StateSettingsFactory {
 
     private static Path clientCa(String file) {
         if (file.isBlank()) {
-            throw new InvalidSettingException(
-                    "tls.client-ca",
-                    "is empty; specify a PEM file, or omit it if client certificates are not"
-                            + " required");
+            throw new InvalidSettingException("tls.client-ca", "is empty; specify a PEM file");
         }
         return requireReadable("tls.client-ca", Path.of(file), TLS_ADVICE);
     }

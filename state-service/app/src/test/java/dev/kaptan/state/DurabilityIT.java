@@ -154,6 +154,7 @@ class DurabilityIT {
                         System.getProperty("java.class.path"),
                         StateApplication.class.getName(),
                         "--server.port=0",
+                        "--kaptan.state.allow-anonymous=true",
                         "--kaptan.state.listen=127.0.0.1:" + port,
                         "--kaptan.state.data-dir=" + directory,
                         "--kaptan.state.segment-size=8MB",

@@ -52,6 +52,7 @@ class EtcdMetricsTest {
         service =
                 StateApplication.start(
                         "--server.port=0",
+                        "--kaptan.state.allow-anonymous=true",
                         "--kaptan.state.listen=127.0.0.1:0",
                         "--kaptan.state.segment-size=8MB",
                         "--kaptan.state.data-dir=" + directory);

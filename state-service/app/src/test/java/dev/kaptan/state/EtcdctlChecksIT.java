@@ -32,6 +32,7 @@ class EtcdctlChecksIT {
         service =
                 StateApplication.start(
                         "--server.port=0",
+                        "--kaptan.state.allow-anonymous=true",
                         "--kaptan.state.listen=127.0.0.1:0",
                         "--kaptan.state.data-dir=" + directory);
     }

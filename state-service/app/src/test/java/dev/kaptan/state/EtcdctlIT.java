@@ -41,6 +41,7 @@ class EtcdctlIT {
                 new ArrayList<>(
                         List.of(
                                 "--server.port=0",
+                                "--kaptan.state.allow-anonymous=true",
                                 "--kaptan.state.listen=127.0.0.1:0",
                                 "--kaptan.state.tls.certificate=" + pki.file("server.crt"),
                                 "--kaptan.state.tls.key=" + pki.file("server.key"),

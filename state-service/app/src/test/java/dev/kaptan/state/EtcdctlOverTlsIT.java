@@ -34,6 +34,7 @@ class EtcdctlOverTlsIT {
         service =
                 StateApplication.start(
                         "--server.port=0",
+                        "--kaptan.state.allow-anonymous=true",
                         "--kaptan.state.listen=127.0.0.1:0",
                         "--kaptan.state.data-dir=" + directory.resolve("data"),
                         "--kaptan.state.tls.certificate=" + pki.file("server.crt"),

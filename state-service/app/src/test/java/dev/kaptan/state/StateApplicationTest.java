@@ -110,6 +110,7 @@ class StateApplicationTest {
         return StateApplication.start(
                 setting,
                 "--server.port=0",
+                "--kaptan.state.allow-anonymous=true",
                 "--kaptan.state.listen=127.0.0.1:" + port,
                 "--kaptan.state.segment-size=8MB",
                 "--kaptan.state.data-dir=" + directory.resolve(data));

@@ -34,6 +34,7 @@ class StatePropertiesTest {
                                 StateProperties.RATIS,
                                 Path.of("data/state"),
                                 "127.0.0.1:2379",
+                                false,
                                 "default",
                                 "kaptan",
                                 new StateProperties.Tls(null, null, null),
@@ -195,10 +196,14 @@ class StatePropertiesTest {
         var properties =
                 bind(
                         Map.of(
-                                "kaptan.state.name", "b",
-                                "kaptan.state.peer-listen", "0.0.0.0:2380",
+                                "kaptan.state.name",
+                                "b",
+                                "kaptan.state.allow-anonymous",
+                                "true",
+                                "kaptan.state.peer-listen",
+                                "0.0.0.0:2380",
                                 "kaptan.state.initial-cluster",
-                                        "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380"));
+                                "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380"));
         assertThat(PeerSettingsFactory.members(properties))
                 .containsExactly(
                         new RatisSettings.Peer("a", "10.0.0.1:2380"),

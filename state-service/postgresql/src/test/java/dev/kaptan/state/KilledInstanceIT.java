@@ -135,6 +135,7 @@ class KilledInstanceIT {
                                 System.getProperty("java.class.path"),
                                 StateApplication.class.getName(),
                                 "--server.port=0",
+                                "--kaptan.state.allow-anonymous=true",
                                 "--kaptan.state.listen=127.0.0.1:" + port));
         command.addAll(PostgresServer.shared().arguments(schema, name));
         var process =

@@ -39,6 +39,11 @@ public final class LocalClient {
         this.quota = new StorageQuota(store, quotaBytes);
     }
 
+    /** Returns whether this member has applied etcd's {@code auth enable}. */
+    public boolean isAuthEnabled() {
+        return store.readLocally().auth().enabled();
+    }
+
     /** Reads from a linearizable view. */
     public <T> T read(Function<ReadView, T> reader) {
         return call(() -> reader.apply(KvService.requireNotCorrupt(await(store.readAsync()))));

@@ -87,6 +87,7 @@ final class MemberProcess implements AutoCloseable {
                                 StateApplication.class.getName(),
                                 "--server.port=0",
                                 "--kaptan.state.name=" + name,
+                                "--kaptan.state.allow-anonymous=true",
                                 "--kaptan.state.listen=127.0.0.1:" + port,
                                 "--kaptan.state.peer-listen=" + peerIp + ":" + peerPort,
                                 "--kaptan.state.initial-cluster=" + initialCluster,

@@ -66,6 +66,7 @@ record MemberCommandLine(String name, String endpoint, List<String> args) {
             args.addAll(
                     List.of(
                             "--server.port=" + (port + 2),
+                            "--kaptan.state.allow-anonymous=true",
                             "--kaptan.state.data-dir=" + data.resolve("state-" + port),
                             "--kaptan.state.listen=127.0.0.1:" + port));
             if (ports.size() > 1) {

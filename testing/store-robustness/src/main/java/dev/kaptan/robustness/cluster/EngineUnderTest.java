@@ -135,6 +135,7 @@ public interface EngineUnderTest {
                                     MAIN,
                                     "--server.port=0",
                                     "--kaptan.state.name=" + launch.name(),
+                                    "--kaptan.state.allow-anonymous=true",
                                     "--kaptan.state.listen=127.0.0.1:" + launch.clientPort(),
                                     "--kaptan.state.data-dir="
                                             + launch.directory().resolve(MemberLaunchSpec.DATA),
