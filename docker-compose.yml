@@ -166,11 +166,22 @@ services:
     volumes: [admin-keys:/keys:ro]
 
   # docker compose --profile monitoring up --build -d --wait
+  # docker compose logs monitoring-setup   # the user and its password
+  monitoring-setup:
+    <<: *kaptan
+    restart: "no"
+    profiles: [monitoring]
+    depends_on: *after-pki
+    entrypoint: [sh, /opt/kaptan/image/compose/monitoring-setup, /login]
+    volumes: [monitoring-login:/login]
+
   prometheus:
     image: prom/prometheus:v3.5.3
     profiles: [monitoring]
     restart: unless-stopped
-    depends_on: *after-pki
+    depends_on: &after-login
+      monitoring-setup: {condition: service_completed_successfully}
+    command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --web.config.file=/login/web.yml]
     # Only root can read the token.
     user: "0"
     ports: ["127.0.0.1:${KAPTAN_PROMETHEUS_PORT:-9090}:9090"]
@@ -178,6 +189,7 @@ services:
     volumes:
       - ./cli/compose/monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - monitoring-keys:/keys:ro
+      - monitoring-login:/login:ro
       - prometheus:/prometheus
 
   grafana:
@@ -185,16 +197,15 @@ services:
     profiles: [monitoring]
     restart: unless-stopped
     ports: ["127.0.0.1:${KAPTAN_GRAFANA_PORT:-3000}:3000"]
-    # Anyone who reaches the port may view the dashboard. There is no administrator.
+    depends_on: *after-login
     environment:
-      GF_AUTH_ANONYMOUS_ENABLED: "true"
-      GF_AUTH_DISABLE_LOGIN_FORM: "true"
-      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GF_SECURITY_ADMIN_PASSWORD__FILE: /login/password
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /dashboards/kaptan.json
     volumes:
       - ./cli/compose/monitoring/grafana-datasource.yml:/etc/grafana/provisioning/datasources/kaptan.yml:ro
       - ./cli/compose/monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/kaptan.yml:ro
       - ./docs/dashboards:/dashboards:ro
+      - monitoring-login:/login:ro
 
 networks:
   # Pods have the lower half of this range, for which the agent responds to ARP requests. The gateway therefore reaches them.
@@ -218,6 +229,7 @@ volumes:
   keycloak-setup:
   keycloak:
   monitoring-keys:
+  monitoring-login:
   prometheus:
   state:
   node-1:

@@ -159,10 +159,13 @@ class ComposeIT {
     @Order(3)
     void prometheusScrapesEveryServiceAndHasDataForTheDashboard() throws IOException {
         desktop.provide("prometheus", "prom/prometheus:v3.5.3");
+        var setup = cluster.compose("run", "--rm", "-T", "--no-deps", "monitoring-setup");
+        var login = "admin:" + setup.replaceAll("(?s).*the password (\\w+).*", "$1");
         cluster.compose("--profile=monitoring", "up", "-d", "--wait", "--no-deps", "prometheus");
 
         // Two replicas each of the scheduler and the controllers, and two paths of the agent.
-        eventually("all targets are up", () -> hasData("sum(up) == 8 and count(up) == 8"));
+        eventually("all targets are up", () -> hasData(login, "sum(up) == 8 and count(up) == 8"));
+        assertThat(hasData("admin:admin", "up")).isFalse();
         var dashboard = Files.readString(Path.of("../../docs/dashboards/kaptan.json"));
         var queries =
                 Pattern.compile("\"expr\": \"(.*)\",")
@@ -173,12 +176,13 @@ class ComposeIT {
         assertThat(queries).hasSizeGreaterThan(10);
         kubectl("apply", "-f", Path.of("src/test/resources/volume.yaml").toAbsolutePath() + "")
                 .orThrow();
-        queries.forEach(query -> eventually("data for " + query, () -> hasData(query)));
+        queries.forEach(query -> eventually("data for " + query, () -> hasData(login, query)));
     }
 
-    private static boolean hasData(String query) {
+    private static boolean hasData(String login, String query) {
         var url = "http://127.0.0.1:%d/api/v1/query".formatted(PROMETHEUS_PORT);
-        return ExternalCommand.of("curl", "-s", url, "--data-urlencode", "query=" + query)
+        return ExternalCommand.of(
+                        "curl", "-s", "-u", login, url, "--data-urlencode", "query=" + query)
                 .run(LONG)
                 .output()
                 .contains("\"value\":");

@@ -16,7 +16,13 @@ import java.util.TreeMap;
 class ComposeFilesTest {
 
     private static final Set<String> ONE_SHOT_SERVICES =
-            Set.of("pki", "ready", "kubeconfig", "keycloak-setup", "keycloak-rbac");
+            Set.of(
+                    "pki",
+                    "ready",
+                    "kubeconfig",
+                    "keycloak-setup",
+                    "keycloak-rbac",
+                    "monitoring-setup");
 
     @ParameterizedTest
     @ValueSource(strings = {"docker-compose.yml", "cli/compose/postgres.yml"})
@@ -32,5 +38,13 @@ class ComposeFilesTest {
                 });
         assertThat(restarts).isNotEmpty();
         assertThat(restarts.values()).containsOnly("unless-stopped");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docker-compose.yml", "cli/compose/postgres.yml"})
+    void noPasswordHasADefaultAndNoServerAdmitsAnonymousUsers(String file) throws IOException {
+        assertThat(Files.readString(Path.of("../..", file)))
+                .doesNotContainPattern("PASSWORD: (?!\\$\\{\\w+:-})")
+                .doesNotContainIgnoringCase("anonymous");
     }
 }
