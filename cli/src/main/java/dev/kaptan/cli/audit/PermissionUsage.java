@@ -1,5 +1,6 @@
 package dev.kaptan.cli.audit;
 
+import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cli.permissions.ResolvedBinding;
@@ -16,13 +17,17 @@ import java.util.Set;
 
 /**
  * The permissions that a user has used, according to the audit log. Additional checks that the API
- * server makes during a request, such as {@code sign} and {@code escalate}, are not in the log.
+ * server makes during a request, such as {@code sign} and {@code escalate}, are not in the log, so
+ * their permissions are never reported as unused.
  */
 public final class PermissionUsage {
 
     /** Groups that contain every user. Their permissions are not reported as unused. */
     private static final Set<String> ALL_USER_GROUPS =
             Set.of("system:authenticated", "system:unauthenticated");
+
+    private static final Set<String> UNLOGGED_VERBS =
+            Set.of("approve", "attest", "bind", "escalate", "impersonate", "sign");
 
     private final String user;
     private final Set<RequestInfo> requests = new HashSet<>();
@@ -101,7 +106,7 @@ public final class PermissionUsage {
         for (ResolvedBinding resolvedBinding : grants) {
             if (resolvedBinding.appliesTo(user, groups)) {
                 resolvedBinding.rules().stream()
-                        .flatMap(rule -> rule.unusedBy(requests).stream())
+                        .flatMap(rule -> logged(rule).unusedBy(requests).stream())
                         .distinct()
                         .forEach(each ->
                                 unused.add(
@@ -114,5 +119,15 @@ public final class PermissionUsage {
             }
         }
         return unused;
+    }
+
+    /** Returns the part of a rule whose use the log would show. */
+    private static PolicyRule logged(PolicyRule rule) {
+        return new PolicyRule(
+                rule.verbs().stream().filter(verb -> !UNLOGGED_VERBS.contains(verb)).toList(),
+                rule.apiGroups(),
+                rule.resources().stream().filter(each -> !each.endsWith("/finalizers")).toList(),
+                rule.resourceNames(),
+                rule.nonResourceUrls());
     }
 }
