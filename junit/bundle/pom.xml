@@ -46,7 +46,8 @@
     </dependency>
     <dependency>
       <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-api</artifactId>
+      <artifactId>client-java</artifactId>
+      <version>${kubernetes-model.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- For the example operator. It runs on fabric8 8 with the JDK's HTTP client. -->

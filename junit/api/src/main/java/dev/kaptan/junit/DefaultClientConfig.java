@@ -3,10 +3,10 @@ package dev.kaptan.junit;
 import dev.kaptan.junit.internal.IsolatedRuntime;
 import dev.kaptan.junit.internal.Registration;
 
-import java.io.File;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,8 @@ import java.util.concurrent.Callable;
 
 /**
  * Points clients that configure themselves at the test cluster, and away from the developer's real
- * one. It sets fabric8's system properties and the default client of the official library.
+ * one. It sets fabric8's system properties, and the default client and kubeconfig of the official
+ * library.
  */
 final class DefaultClientConfig {
 
@@ -40,12 +41,22 @@ final class DefaultClientConfig {
     /** The threads that are preparing a test class whose cluster is not attached yet. */
     private static final Set<Thread> PREPARING = new HashSet<>();
 
-    /** The test classes that have a cluster only while one of their methods runs. */
+    /** The test classes that have a cluster only during a method, or a run of an exploration. */
     private static final Set<Class<?>> BETWEEN_CLUSTERS = new HashSet<>();
 
-    private static boolean warned;
+    /** The clusters of {@link Kaptan#start}, which receive clients while none is attached. */
+    private static final Set<Kaptan> PLAIN = new HashSet<>();
+
+    private static final Map<Kaptan, Registration> PLAIN_ROUTES = new HashMap<>();
+
+    private static boolean redirected;
 
     private DefaultClientConfig() {}
+
+    /** Returns whether clients have ever been redirected in this JVM. */
+    static synchronized boolean hasRedirected() {
+        return redirected;
+    }
 
     /**
      * Redirects clients before their cluster exists, for those in static fields. Until a cluster is
@@ -56,19 +67,26 @@ final class DefaultClientConfig {
         redirect();
     }
 
+    private static void ensureRedirected() {
+        if (UNDO.isEmpty()) {
+            redirect();
+        }
+    }
+
     /** Points clients at the current default URL. Only the first values are restored later. */
     private static void redirect() {
         var url = IsolatedRuntime.provider().defaultUrl();
         var undo = new ArrayList<Runnable>();
+        undo.add(OfficialClientRedirect.to(url));
         undo.add(set(MASTER, url));
         if (isOnClassPath(ClientFactory.OFFICIAL)) {
             undo.add(ClientFactory.Official.setDefault(url));
-            warnAboutKubeconfig();
         }
         if (UNDO.isEmpty()) {
             FIXED.forEach((key, value) -> undo.add(set(key, value)));
             undo.add(set(NAMESPACE, "default"));
             UNDO.addAll(undo);
+            redirected = true;
         }
     }
 
@@ -80,57 +98,52 @@ final class DefaultClientConfig {
                 : () -> System.setProperty(key, before);
     }
 
-    private static boolean isOnClassPath(String type) {
+    static boolean isOnClassPath(String type) {
         return DefaultClientConfig.class
                         .getClassLoader()
                         .getResource(type.replace('.', '/') + ".class")
                 != null;
     }
 
-    /**
-     * The official client finds its kubeconfig through the environment, which Java cannot change.
-     */
-    private static void warnAboutKubeconfig() {
-        var home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        var file =
-                System.getenv()
-                        .getOrDefault("KUBECONFIG", home + "/.kube/config")
-                        .split(File.pathSeparator, -1)[0];
-        boolean reachable =
-                new File(file).isFile() || System.getenv("KUBERNETES_SERVICE_HOST") != null;
-        if (!warned && reachable && isOnClassPath("io.kubernetes.client.util.ClientBuilder")) {
-            warned = true;
-            System.getLogger("dev.kaptan.junit")
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "Config.defaultClient() and ClientBuilder.standard() of the official"
-                                + " client reach this machine's real cluster, not the test cluster."
-                                + " Use the injected ApiClient, or"
-                                + " Configuration.getDefaultApiClient().");
-        }
-    }
-
     /** Sends redirected clients to a cluster until the rule is closed, and then restores them. */
     static synchronized ClusterRule attach(Kaptan cluster) {
-        if (UNDO.isEmpty()) {
-            redirect();
-        }
+        ensureRedirected();
         var route = cluster.backend.receiveDefaultClients();
         var thread = Thread.currentThread();
         PREPARING.remove(thread);
         ATTACHED.add(thread);
+        PLAIN_ROUTES.values().forEach(Registration::close);
+        PLAIN_ROUTES.clear();
         return () -> detach(route, thread);
+    }
+
+    /** Like {@link #attach}, but the cluster yields to those of test classes. */
+    static synchronized ClusterRule attachPlain(Kaptan cluster) {
+        ensureRedirected();
+        PLAIN.add(cluster);
+        settle();
+        return () -> detachPlain(cluster);
+    }
+
+    private static synchronized void detachPlain(Kaptan cluster) {
+        PLAIN.remove(cluster);
+        var route = PLAIN_ROUTES.remove(cluster);
+        if (route != null) {
+            route.close();
+        }
+        settle();
     }
 
     private static synchronized void detach(Registration route, Thread thread) {
         route.close();
         ATTACHED.remove(thread);
         PREPARING.remove(thread);
-        restoreIfUnused();
+        settle();
     }
 
     /** Keeps clients away from the real cluster between the clusters of a class's methods. */
     static synchronized void hold(Class<?> testClass) {
+        ensureRedirected();
         BETWEEN_CLUSTERS.add(testClass);
     }
 
@@ -138,14 +151,18 @@ final class DefaultClientConfig {
     static synchronized void release(Class<?> testClass) {
         BETWEEN_CLUSTERS.remove(testClass);
         PREPARING.remove(Thread.currentThread());
-        restoreIfUnused();
+        settle();
     }
 
-    private static void restoreIfUnused() {
+    /** Without an attached cluster, routes to the plain ones, or restores the clients. */
+    private static void settle() {
         if (!ATTACHED.isEmpty() || UNDO.isEmpty()) {
             return;
         }
-        if (PREPARING.isEmpty() && BETWEEN_CLUSTERS.isEmpty()) {
+        for (var cluster : PLAIN) {
+            PLAIN_ROUTES.computeIfAbsent(cluster, each -> each.backend.receiveDefaultClients());
+        }
+        if (PREPARING.isEmpty() && BETWEEN_CLUSTERS.isEmpty() && PLAIN.isEmpty()) {
             while (!UNDO.isEmpty()) {
                 UNDO.pop().run();
             }

@@ -203,8 +203,7 @@ final class ExplorationRunner {
     /** A new cluster, on which the setup steps have run. */
     private final class Run implements ExploredTest {
 
-        private final Kaptan cluster = Kaptan.start(settings.options);
-        private final ClusterRule redirection = DefaultClientConfig.attach(cluster);
+        private final Kaptan cluster = Kaptan.startAttached(settings.options);
         private final ExploredCluster explored;
         private final long start;
 
@@ -263,9 +262,7 @@ final class ExplorationRunner {
 
         @Override
         public void close() {
-            try (cluster) {
-                redirection.close();
-            }
+            cluster.close();
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,8 +35,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>The cluster runs in its own class loader, so its libraries do not conflict with the test's.
- * The API server listens for plain HTTP on a free loopback port and trusts its clients, like {@code
- * kubectl proxy}. Clusters are independent and can run in parallel. This class is thread-safe.
+ * The API server listens for plain HTTP on a free loopback port, at a secret URL. Clusters are
+ * independent and can run in parallel. This class is thread-safe.
  */
 public final class Kaptan implements AutoCloseable {
 
@@ -55,6 +56,7 @@ public final class Kaptan implements AutoCloseable {
 
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closing = new AtomicBoolean();
+    private volatile @Nullable ClusterRule redirection;
     private volatile boolean stopped;
 
     private Kaptan(ClusterBackend backend, @Nullable ClusterRule container) {
@@ -73,7 +75,8 @@ public final class Kaptan implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster and returns when its API server accepts requests.
+     * Starts a cluster and returns when its API server accepts requests. Until it is closed,
+     * clients that configure themselves reach it, unless a {@link KaptanTest} class is running.
      *
      * @param options the nodes and components
      * @return the running cluster, which the caller must close
@@ -83,6 +86,26 @@ public final class Kaptan implements AutoCloseable {
      *     real containers
      */
     public static Kaptan start(KaptanOptions options) {
+        return start(options, DefaultClientConfig::attachPlain);
+    }
+
+    /** Starts the cluster of a test class or an exploration, which has priority for clients. */
+    static Kaptan startAttached(KaptanOptions options) {
+        return start(options, DefaultClientConfig::attach);
+    }
+
+    private static Kaptan start(KaptanOptions options, Function<Kaptan, ClusterRule> redirect) {
+        var cluster = create(options);
+        try {
+            cluster.redirection = redirect.apply(cluster);
+            return cluster;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    private static Kaptan create(KaptanOptions options) {
         var provider = IsolatedRuntime.provider();
         var settings = options.settings();
         if (!options.hasContainers()) {
@@ -374,6 +397,7 @@ public final class Kaptan implements AutoCloseable {
         if (closing.compareAndSet(false, true)) {
             try (container;
                     backend;
+                    var redirected = redirection;
                     clients) {
                 beforeClose.forEach(Runnable::run);
             } finally {

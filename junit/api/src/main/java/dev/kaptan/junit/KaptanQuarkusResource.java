@@ -43,14 +43,14 @@ public final class KaptanQuarkusResource implements QuarkusTestResourceLifecycle
                 KaptanOptions.DEFAULT
                         .withNodes(Integer.parseInt(arguments.getOrDefault("nodes", "1")))
                         .disable(list("disable"));
-        var started = Kaptan.start(options);
+        var started = Kaptan.startAttached(options);
         cluster = started;
-        started.beforeClose(DefaultClientConfig.attach(started)::close);
         for (var location : list("manifests")) {
             started.apply(location, "default");
         }
-        // The application's client reads fabric8's system properties, which are set above.
-        return Map.of();
+        // Quarkus prefers the application's own URL, which may be production's, to fabric8's.
+        return Map.of(
+                "quarkus.kubernetes-client.api-server-url", started.connect("application").url());
     }
 
     private String[] list(String argument) {

@@ -1,5 +1,7 @@
 package dev.kaptan.junit;
 
+import dev.kaptan.junit.internal.IsolatedRuntime;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Disabled;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -7,20 +9,67 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Handles the {@link KaptanTest} classes for which JUnit calls no extension, because they are
- * skipped or cannot be instantiated. JUnit registers it by itself.
+ * Redirects and releases clients where JUnit calls no extension: before and after a run, for
+ * explorations, and for {@link KaptanTest} classes that are skipped or cannot be instantiated.
+ * JUnit registers it by itself.
  */
 public final class KaptanTestListener implements TestExecutionListener {
 
-    /** Called by JUnit. */
-    public KaptanTestListener() {}
+    /** A test may launch further tests. */
+    private static final AtomicInteger RUNNING_PLANS = new AtomicInteger();
+
+    /** Called by JUnit, before it loads the tests. */
+    public KaptanTestListener() {
+        OfficialClientRedirect.install();
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        if (RUNNING_PLANS.getAndIncrement() == 0) {
+            DefaultClientConfig.release(KaptanTestListener.class);
+        }
+    }
+
+    /** Shutdown hooks, and threads that the tests left running, must not find the real cluster. */
+    @Override
+    public void testPlanExecutionFinished(TestPlan plan) {
+        if (RUNNING_PLANS.decrementAndGet() == 0 && DefaultClientConfig.hasRedirected()) {
+            DefaultClientConfig.hold(KaptanTestListener.class);
+        }
+    }
+
+    /** A class with an {@link Exploration} has no extension that would redirect its clients. */
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        var started = testClass(test);
+        if (started != null && IsolatedRuntime.isSupported() && explores(started)) {
+            DefaultClientConfig.hold(started);
+        }
+    }
+
+    private static boolean explores(@Nullable Class<?> type) {
+        if (type == null || type.getClassLoader() == null) {
+            return false;
+        }
+        try {
+            return ConstantPool.of(type.getName(), type.getClassLoader())
+                            .refersTo(Exploration.class)
+                    || explores(type.getSuperclass());
+        } catch (IOException generated) {
+            return explores(type.getSuperclass());
+        }
+    }
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        var skipped = kaptanTestClass(test);
-        if (skipped == null) {
+        var skipped = testClass(test);
+        if (skipped == null || !AnnotationSupport.isAnnotated(skipped, KaptanTest.class)) {
             return;
         }
         TestClassCluster.closeIfOwnedBy(skipped);
@@ -38,17 +87,18 @@ public final class KaptanTestListener implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        var finished = kaptanTestClass(test);
-        if (finished != null) {
+        var finished = testClass(test);
+        if (finished != null
+                && (AnnotationSupport.isAnnotated(finished, KaptanTest.class)
+                        || explores(finished))) {
             TestClassCluster.closeIfOwnedBy(finished);
         }
     }
 
-    private static @Nullable Class<?> kaptanTestClass(TestIdentifier test) {
+    private static @Nullable Class<?> testClass(TestIdentifier test) {
         // Other engines may name classes that do not exist, and a class template runs repeatedly.
         return test.getUniqueId().matches(".*/\\[(nested-)?class(-template)?:[^\\]]*]")
                         && test.getSource().orElse(null) instanceof ClassSource source
-                        && AnnotationSupport.isAnnotated(source.getJavaClass(), KaptanTest.class)
                 ? source.getJavaClass()
                 : null;
     }

@@ -27,7 +27,6 @@ final class TestClassCluster {
     private final KaptanTest requested;
     private final boolean ofMethod;
     private @Nullable Kaptan cluster;
-    private @Nullable ClusterRule redirection;
     private @Nullable RuntimeException manifestFailure;
 
     private TestClassCluster(Class<?> testClass, boolean ofMethod) {
@@ -85,7 +84,7 @@ final class TestClassCluster {
         var running = cluster;
         if (running == null) {
             running =
-                    Kaptan.start(
+                    Kaptan.startAttached(
                             baseOptions()
                                     .withNodes(requested.nodes())
                                     .withRbac(requested.rbac())
@@ -96,7 +95,6 @@ final class TestClassCluster {
                                     .withPluginObjects(plugins())
                                     .disable(requested.disable()));
             cluster = running;
-            redirection = DefaultClientConfig.attach(running);
             try {
                 running.applyManifestsOf(testClass, "default");
             } catch (RuntimeException e) {
@@ -158,15 +156,8 @@ final class TestClassCluster {
     /** Closes the cluster. If the test class runs again, it gets a new cluster. */
     synchronized void close() {
         ALL.remove(testClass, this);
-        try {
-            if (cluster != null) {
-                cluster.close();
-            }
-        } finally {
-            if (redirection != null) {
-                redirection.close();
-                redirection = null;
-            }
+        if (cluster != null) {
+            cluster.close();
         }
     }
 }

@@ -17,7 +17,6 @@ import java.util.Map;
 final class KaptanEnvironmentListener
         implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
 
-    /** The flavor for the official client cannot be redirected, so it is not switched on. */
     private static final String FABRIC8_FLAVOR =
             "org.springframework.cloud.kubernetes.fabric8.Fabric8AutoConfiguration";
 

@@ -25,8 +25,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends one request to a remote API server, as {@code kubectl proxy} does. It then copies bytes in
- * both directions until one side closes, so watches, WebSockets and SPDY pass unchanged.
+ * Sends one request to a remote API server, with its credentials. It then copies bytes in both
+ * directions until one side closes, so watches, WebSockets and SPDY pass unchanged.
  */
 record RequestRelay(Request request, String rawPath, @Nullable String user) {
 

@@ -1,0 +1,197 @@
+package dev.kaptan.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
+
+import com.sun.net.httpserver.HttpServer;
+
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.kubernetes.client.openapi.ApiClient;
+import io.kubernetes.client.openapi.ApiException;
+import io.kubernetes.client.openapi.apis.CoreV1Api;
+import io.kubernetes.client.util.ClientBuilder;
+import io.kubernetes.client.util.Config;
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs tests in a JVM whose environment leads to the developer's cluster, here a stub. Each request
+ * names its origin as a namespace.
+ */
+class OwnKubeconfigTest {
+
+    private static void official(ApiClient client, String origin) throws ApiException {
+        new CoreV1Api(client).deleteCollectionNamespacedSecret(origin).executeWithHttpInfo();
+    }
+
+    private static void both(String origin) throws IOException, ApiException {
+        official(Config.defaultClient(), origin);
+        fabric8(origin);
+    }
+
+    private static void fabric8(String origin) {
+        try (var client = new KubernetesClientBuilder().build()) {
+            client.raw("/api/v1/namespaces/" + origin + "/secrets", "DELETE", "{}");
+        }
+    }
+
+    private static void assertRejected(String origin) {
+        assertThatThrownBy(() -> official(Config.defaultClient(), origin))
+                .hasMessageContaining("kaptan-junit cannot route");
+        assertThatThrownBy(() -> fabric8(origin)).hasMessageContaining("kaptan-junit cannot route");
+    }
+
+    @KaptanTest
+    static class Annotated {
+
+        static final ApiClient STATIC;
+
+        static {
+            try {
+                STATIC = ClientBuilder.standard().build();
+            } catch (IOException e) {
+                throw new ExceptionInInitializerError(e);
+            }
+        }
+
+        @Test
+        void reachesItsCluster(ClusterConnection connection) throws Exception {
+            assertThat(new CoreV1Api(STATIC).readNamespace(connection.namespace()).execute())
+                    .isNotNull();
+            try (var other = Executors.newSingleThreadExecutor()) {
+                other.submit(
+                                () -> {
+                                    both("thread");
+                                    return null;
+                                })
+                        .get();
+            }
+            assertThatIllegalStateException()
+                    .isThrownBy(ClientBuilder::cluster)
+                    .withMessageContaining("hides the cluster of this Pod");
+        }
+
+        @Test
+        void reachesAServerThatItNames() throws Exception {
+            var file = System.getenv("KUBECONFIG").split(File.pathSeparator, -1)[0];
+            official(Config.fromConfig(file), "named");
+        }
+    }
+
+    static class Explored {
+
+        @TestFactory
+        Stream<DynamicTest> beforeTheFirstRun() {
+            assertRejected("exploration");
+            return Exploration.of(connection -> () -> {}).checks().limit(0);
+        }
+    }
+
+    static class Started {
+
+        @Test
+        void reachesItsCluster() throws Exception {
+            try (var cluster = Kaptan.start()) {
+                both("started");
+            }
+        }
+    }
+
+    static class WithoutKaptan {
+
+        @Test
+        void reachesTheDevelopersCluster() throws Exception {
+            both("without-kaptan");
+        }
+    }
+
+    public static void main(String[] args) {
+        var classes =
+                Stream.of(Annotated.class, WithoutKaptan.class, Explored.class, Started.class);
+        var tests = request().selectors(classes.map(DiscoverySelectors::selectClass).toList());
+        var listener = new SummaryGeneratingListener();
+        LauncherFactory.create().execute(tests.build(), listener);
+        listener.getSummary().printFailuresTo(new PrintWriter(System.out, true), 10);
+        assertRejected("after-the-run");
+        System.out.println(listener.getSummary().getTestsSucceededCount() + " tests passed");
+        System.exit((int) listener.getSummary().getTotalFailureCount());
+    }
+
+    @Test
+    void onlyTestsThatAskForItReachTheDevelopersCluster(@TempDir Path home) throws Exception {
+        var origins = new CopyOnWriteArrayList<String>();
+        var stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        stub.createContext(
+                "/",
+                exchange -> {
+                    origins.add(exchange.getRequestURI().getPath().split("/", -1)[4]);
+                    exchange.getResponseHeaders().set("Content-Type", "application/json");
+                    exchange.sendResponseHeaders(200, 2);
+                    exchange.getResponseBody().write("{}".getBytes(StandardCharsets.UTF_8));
+                    exchange.close();
+                });
+        stub.start();
+        try {
+            assertThat(runWithClusterAt(stub.getAddress().getPort(), home))
+                    .contains("4 tests passed");
+        } finally {
+            stub.stop(0);
+        }
+        assertThat(origins).containsExactly("named", "without-kaptan", "without-kaptan");
+    }
+
+    private static String runWithClusterAt(int port, Path home) throws Exception {
+        var kubeconfig = Files.createDirectory(home.resolve(".kube")).resolve("config");
+        Files.writeString(
+                kubeconfig,
+                """
+                current-context: own
+                contexts: [{name: own, context: {cluster: own, user: own}}]
+                clusters: [{name: own, cluster: {server: "http://127.0.0.1:%d"}}]
+                users: [{name: own, user: {token: only-a-test}}]
+                """
+                        .formatted(port));
+        var output = home.resolve("output");
+        var command =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-classpath",
+                                System.getProperty("java.class.path"),
+                                OwnKubeconfigTest.class.getName())
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        command.environment().put("HOME", home.toString());
+        command.environment()
+                .put("KUBECONFIG", kubeconfig + File.pathSeparator + home.resolve("second"));
+        var process = command.start();
+        try {
+            assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+        return Files.readString(output);
+    }
+}
