@@ -23,6 +23,7 @@ import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.gateway.trace.PodCapturingValueTransformer;
 import dev.kaptan.gateway.trace.RequestTraceExporter;
 import dev.kaptan.gateway.ui.LoginCodeHandler;
+import dev.kaptan.gateway.ui.PlaintextFilter;
 import dev.kaptan.gateway.ui.WebUiFilter;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.plugin.authorization.AccessListener;
@@ -182,6 +183,7 @@ public final class Gateway implements AutoCloseable {
                         keys.signing(),
                         Clock.systemUTC());
         var webUi = new WebUiFilter(sessions);
+        var plaintext = new PlaintextFilter();
         var swaggerUi = new SwaggerUiFilter();
         return new HandlerChain(
                 engine,
@@ -196,7 +198,14 @@ public final class Gateway implements AutoCloseable {
                                         exchange,
                                         ui ->
                                                 webUi.filter(
-                                                        ui, other -> swaggerUi.filter(other, api))),
+                                                        ui,
+                                                        other ->
+                                                                swaggerUi.filter(
+                                                                        other,
+                                                                        rest ->
+                                                                                plaintext.filter(
+                                                                                        rest,
+                                                                                        api)))),
                         security.auditor(),
                         UnaryOperator.identity(),
                         listener,

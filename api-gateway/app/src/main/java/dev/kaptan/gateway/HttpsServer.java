@@ -54,7 +54,7 @@ final class HttpsServer {
 
     private HttpListener bind(ListenAddress address) {
         try {
-            return HttpListener.https(
+            return HttpListener.httpsOrLoopbackHttp(
                     new ListenAddress(address.address().getHostAddress(), address.port()), tls);
         } catch (UncheckedIOException e) {
             if (RootCause.message(e).toLowerCase(Locale.ROOT).contains("in use")) {

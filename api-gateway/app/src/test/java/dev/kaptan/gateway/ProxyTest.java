@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.testing.HeadlessBrowser;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,8 +138,69 @@ class ProxyTest {
                 .doesNotContainIgnoringCase("authorization");
         assertThat(response.statusCode()).isEqualTo(418);
         assertThat(response.body()).isEqualTo("no");
-        assertThat(response.headers().allValues("Set-Cookie")).containsExactly("a=1", "b=2");
+        assertThat(response.headers().allValues("Set-Cookie"))
+                .containsExactly("a=1; Path=" + PROXY, "b=2; Path=" + PROXY);
         assertThat(response.headers().firstValue("X-Hop")).isEmpty();
+    }
+
+    @Test
+    void aBackendChangesNothingBeyondItsOwnPath() throws Exception {
+        serve(
+                "/page",
+                (in, out) ->
+                        write(
+                                out,
+                                """
+                                HTTP/1.1 204 No Content\r
+                                Content-Security-Policy: sandbox allow-scripts allow-same-origin\r
+                                Set-Cookie: a=1; PATH = /; Domain=localhost; HttpOnly;path=/ui\r
+                                Service-Worker-Allowed: /\r
+                                Clear-Site-Data: "*"\r
+                                Strict-Transport-Security: max-age=60\r
+                                \r
+                                """));
+
+        var headers = gateway.get(gateway.admin(), PROXY + "/page").headers();
+
+        assertThat(headers.allValues("Content-Security-Policy"))
+                .anyMatch(policy -> policy.startsWith("sandbox ") && !policy.contains("origin"));
+        assertThat(headers.allValues("Set-Cookie")).containsExactly("a=1; HttpOnly; Path=" + PROXY);
+        assertThat(headers.map())
+                .doesNotContainKeys(
+                        "service-worker-allowed", "clear-site-data", "strict-transport-security");
+    }
+
+    @Test
+    @Tag("integration")
+    void aProxiedPageRunsWithoutTheStorageOfTheWebUi() throws Exception {
+        var page =
+                """
+                HTTP/1.1 200 OK\r
+                Content-Type: text/html\r
+                Content-Security-Policy: sandbox allow-scripts allow-same-origin\r
+                Set-Cookie: a=1; Path=/\r
+                \r
+                <p></p><script>
+                const attempt = read => { try { return read(); } catch (e) { return e.name; } };
+                document.querySelector("p").textContent = "got " + attempt(() => sessionStorage.marker)
+                    + " and " + attempt(() => navigator.serviceWorker);
+                </script>
+                """;
+        engine.grant("system:anonymous", "get", "pods", "web");
+        HeadlessBrowser.uninterrupted(() -> {
+            try (var browser = new HeadlessBrowser(folder)) {
+                browser.open(gateway.uri("/ui/icon.svg"));
+                browser.evaluate("sessionStorage.marker = 'of the UI'");
+                serve("/page", (in, out) -> write(out, page));
+
+                browser.open(gateway.uri(PROXY + "/page"));
+
+                browser.awaitText("p", "got SecurityError and SecurityError");
+                browser.open(gateway.uri("/ui/icon.svg"));
+                assertThat(browser.evaluate("sessionStorage.marker + document.cookie"))
+                        .isEqualTo("of the UI");
+            }
+        });
     }
 
     /** HTTP/2 has {@code :authority} in place of the header. */

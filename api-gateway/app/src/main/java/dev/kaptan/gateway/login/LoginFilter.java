@@ -54,7 +54,7 @@ public final class LoginFilter implements RequestFilter {
 
     @Override
     public void filter(Exchange exchange, RequestHandler next) throws IOException {
-        if (!exchange.rawPath().startsWith(PATH + "/")) {
+        if (exchange.isPlaintext() || !exchange.rawPath().startsWith(PATH + "/")) {
             next.handle(exchange);
         } else if (exchange.rawPath().equals(PATH + "/provider")) {
             var issuer = issuer();

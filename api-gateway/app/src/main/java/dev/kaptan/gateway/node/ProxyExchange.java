@@ -4,7 +4,6 @@ import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.httpclient.Http1Response;
-import dev.kaptan.service.proxy.HopByHopHeaders;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,7 @@ record ProxyExchange(LongRunningTracker longRunning) {
             throws IOException {
         exchange.setStatus(reply.code());
         boolean page = links != null && ProxiedHtmlWriter.isRewritable(reply);
-        for (var header : HopByHopHeaders.without(reply.headers())) {
+        for (var header : ProxyHeaders.ofResponse(reply, links)) {
             String name = header.getKey();
             if (links != null && name.equalsIgnoreCase("Location")) {
                 exchange.addHeader(name, links.rewrite(header.getValue()));
@@ -95,7 +94,7 @@ record ProxyExchange(LongRunningTracker longRunning) {
             }
             return;
         }
-        HopByHopHeaders.without(reply.headers())
+        ProxyHeaders.ofResponse(reply, links)
                 .forEach(header -> exchange.setHeader(header.getKey(), header.getValue()));
         exchange.setHeader(
                 "Upgrade", Objects.requireNonNullElse(reply.header("Upgrade"), upgrade(exchange)));

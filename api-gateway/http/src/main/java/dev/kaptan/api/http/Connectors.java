@@ -8,6 +8,7 @@ import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http2.WindowRateControl;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
@@ -38,8 +39,12 @@ final class Connectors {
 
     private Connectors() {}
 
-    /** Adds a TLS connector, with optional client certificates and ALPN, to a server of its own. */
-    static CloseAllOnStopConnector https(Server server, SSLContext tls) {
+    /**
+     * Adds a TLS connector, with optional client certificates and ALPN, to a server of its own.
+     *
+     * @param alsoPlaintext whether a client may speak HTTP/1.1 instead of beginning a handshake
+     */
+    static CloseAllOnStopConnector https(Server server, SSLContext tls, boolean alsoPlaintext) {
         var http = httpConfiguration();
         // Disables the SNI host check, because clients of a load balancer use names that the
         // certificate does not list.
@@ -47,14 +52,15 @@ final class Connectors {
 
         var alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
         alpn.setDefaultProtocol("http/1.1");
+        var secure = new SslConnectionFactory(tlsFactory(tls), alpn.getProtocol());
+        // A detector falls back to the protocol that follows it.
         var connector =
                 new CloseAllOnStopConnector(
                         server,
-                        new SslConnectionFactory(tlsFactory(tls), alpn.getProtocol()),
+                        alsoPlaintext ? new DetectorConnectionFactory(secure) : secure,
+                        new CompleteChunkConnectionFactory(http),
                         alpn,
-                        http2(http),
-                        new CompleteChunkConnectionFactory(http));
-
+                        http2(http));
         connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
 
         server.addConnector(connector);

@@ -59,7 +59,15 @@ public final class HttpListener implements AutoCloseable {
      * @throws UncheckedIOException if the port is in use
      */
     public static HttpListener https(ListenAddress address, SSLContext tls) {
-        return new HttpListener(Connectors.https(JettyServers.create(), tls), address, null);
+        return new HttpListener(Connectors.https(JettyServers.create(), tls, false), address, null);
+    }
+
+    /**
+     * Like {@link #https}, but also accepts plain HTTP for a loopback name, from no other origin.
+     * The handler decides what to serve to such a request.
+     */
+    public static HttpListener httpsOrLoopbackHttp(ListenAddress address, SSLContext tls) {
+        return new HttpListener(Connectors.https(JettyServers.create(), tls, true), address, null);
     }
 
     /**
@@ -147,8 +155,11 @@ public final class HttpListener implements AutoCloseable {
 
         private void respond(Exchange exchange, Request request) throws IOException {
             try {
+                if (exchange.isPlaintext()) {
+                    LoopbackGuard.requireOwnOrigin(request);
+                }
                 if (guard != null) {
-                    guard.admit(request, exchange);
+                    guard.admit(exchange);
                 }
                 inFlight.begin(request, exchange.context().isAwaitedOnShutdown());
                 handler.handle(exchange);

@@ -12,6 +12,7 @@ import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -111,6 +112,12 @@ public final class JettyExchange extends Exchange {
     @Override
     public Collection<String> headerNames() {
         return request.getHeaders().getFieldNamesCollection();
+    }
+
+    @Override
+    public boolean isPlaintext() {
+        return !(request.getConnectionMetaData().getConnection().getEndPoint()
+                instanceof SslConnection.SslEndPoint);
     }
 
     @Override

@@ -36,19 +36,27 @@ final class LoopbackGuard {
     }
 
     /**
-     * Removes the credential from the request's path.
+     * Rejects the requests of other web pages, also after DNS rebinding.
      *
-     * @throws ApiException if the request lacks the credential or comes from a web page
+     * @throws ApiException BadRequest
      */
-    void admit(Request request, Exchange exchange) {
+    static void requireOwnOrigin(Request request) {
         if (!HOSTS.contains(Request.getServerName(request))) {
-            throw ApiException.badRequest("the host must be one of " + HOSTS);
+            throw ApiException.badRequest("without TLS, the host must be one of " + HOSTS);
         }
         // WebSocket clients send the server's own origin.
         var own = "http://" + request.getHeaders().get(HttpHeader.HOST);
         if (!request.getHeaders().getValuesList(HttpHeader.ORIGIN).stream().allMatch(own::equals)) {
             throw ApiException.badRequest("requests from other origins are not allowed");
         }
+    }
+
+    /**
+     * Removes the credential from the request's path.
+     *
+     * @throws ApiException if the request lacks the credential
+     */
+    void admit(Exchange exchange) {
         var path = exchange.rawPath();
         int end = path.indexOf('/', 1);
         if (!MessageDigest.isEqual(bytes(prefix), bytes(end < 0 ? path : path.substring(0, end)))) {

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
  */
 public final class WebUiSessions {
 
+    static final String TOKEN_PREFIX = "kaptan-ui-";
     static final Duration CODE_TTL = Duration.ofMinutes(15);
     static final Duration SESSION_TTL = Duration.ofHours(12);
 
@@ -28,7 +29,7 @@ public final class WebUiSessions {
     /** Creates the session store. {@code random} must be cryptographically secure. */
     public WebUiSessions(InstantSource clock, RandomGenerator random) {
         codes = new ExpiringSecretStore("", CODE_TTL, clock, random);
-        sessions = new ExpiringSecretStore("kaptan-ui-", SESSION_TTL, clock, random);
+        sessions = new ExpiringSecretStore(TOKEN_PREFIX, SESSION_TTL, clock, random);
     }
 
     /** Issues a single-use code for a user who has no certificate that could expire. */

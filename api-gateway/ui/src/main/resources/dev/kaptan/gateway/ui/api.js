@@ -70,11 +70,47 @@ export const yaml = async (path, options = {}) => {
   }
 };
 
-/** Yields the lines of a streaming response, in batches as they arrive. */
+const base64url = text => btoa(text).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
+
+/** Browsers cannot set WebSocket headers, so the token is sent as a subprotocol, which the server never echoes. */
+export const openSocket = (path, ...protocols) => {
+  const address = new URL(path, location.href);
+  address.protocol = address.protocol.replace("http", "ws");
+  const bearer = token.get() ? [`base64url.bearer.authorization.k8s.io.${base64url(token.get())}`] : [];
+  return Object.assign(new WebSocket(address, [...protocols, ...bearer]), { binaryType: "arraybuffer" });
+};
+
+/** Returns a watch or a log as a stream of bytes, like the body of a plain request. */
+const socketBody = async (path, options) => {
+  const { accept, signal } = options;
+  signal.throwIfAborted();
+  const socket = openSocket(path, "binary.k8s.io", `base64url.accept.kaptan.dev.${base64url(accept)}`);
+  const close = () => socket.close();
+  signal.addEventListener("abort", close);
+  const body = new ReadableStream({
+    start: stream => {
+      // A text message is one event of a watch.
+      socket.onmessage = ({ data }) => stream.enqueue(typeof data === "string" ? new TextEncoder().encode(`${data}\n`) : data);
+      socket.onclose = ({ wasClean }) => {
+        signal.removeEventListener("abort", close);
+        return wasClean && !signal.aborted ? stream.close() : stream.error(signal.reason ?? new TypeError("the connection was lost"));
+      };
+    },
+    cancel: () => Object.assign(socket, { onmessage: null, onclose: null }).close(),
+  });
+  const opened = await new Promise(resolve => Object.assign(socket, { onopen: () => resolve(true), onerror: () => resolve(false) }));
+  // Browsers hide why a WebSocket was rejected. A plain request fails for the same reason, or replaces it.
+  return opened ? body : (await request(path, options)).body;
+};
+
+/**
+ * Yields the lines of a streaming response, in batches as they arrive. Without TLS, browsers have no HTTP/2 and only
+ * six connections per server, which streams would exhaust. WebSockets do not count.
+ */
 export async function* lines(path, { onOpen, ...options }) {
-  const response = await request(path, options);
+  const body = location.protocol === "https:" ? (await request(path, options)).body : await socketBody(path, options);
   onOpen?.();
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   try {
     for (;;) {

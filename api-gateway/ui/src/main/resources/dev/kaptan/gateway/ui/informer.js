@@ -22,9 +22,6 @@ const WATCH_TIMEOUT_MS = 150_000;
 /** An informer outlives its last listener briefly, because the next page may need it. */
 const LINGER_MS = 10_000;
 
-/** Without HTTP/2, browsers open only six connections per server, which watches would exhaust. */
-const CAN_WATCH = location.protocol === "https:";
-
 const unreachable = new Set();
 
 /** Options for listing full objects instead of Table rows. */
@@ -54,7 +51,7 @@ class Informer {
     this.path = path;
     this.query = query;
     this.accept = table ? TABLE : "application/json";
-    this.watched = watch && CAN_WATCH;
+    this.watched = watch;
   }
 
   start() {

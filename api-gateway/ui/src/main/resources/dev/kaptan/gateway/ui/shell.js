@@ -1,11 +1,10 @@
 // An interactive shell in a container, over the exec subresource.
 import { useEffect, useRef, useState } from "preact/hooks";
 
-import { request } from "./api.js";
+import { openSocket, request } from "./api.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { containersOf, defaultContainer } from "./logs.js";
-import { token } from "./token.js";
 import { loadTerminal, openTerminal } from "./terminal.js";
 
 const STDIN = 0;
@@ -26,13 +25,6 @@ const MAX_MESSAGE_BYTES = 16_384;
 
 const COMMAND = ["sh", "-c", "TERM=xterm-256color; export TERM; command -v bash >/dev/null && exec bash; exec sh"];
 
-/** Browsers cannot set WebSocket headers, so the token is sent as a subprotocol, which the server never echoes. */
-const protocols = () => {
-  const bearerToken = token.get();
-  const bearer = bearerToken && `base64url.bearer.authorization.k8s.io.${btoa(bearerToken).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "")}`;
-  return ["v5.channel.k8s.io", ...(bearer ? [bearer] : [])];
-};
-
 const urlOf = (path, container) => {
   const options = { container, stdin: true, stdout: true, tty: true, hangUp: true, bytesPerSecond: MAX_BYTES_PER_SECOND };
   const query = new URLSearchParams([...Object.entries(options), ...COMMAND.map(word => ["command", word])]);
@@ -52,9 +44,7 @@ const rejectionReason = async url => {
 /** Connects the terminal and returns a function that disconnects it. A message's first byte is its channel. */
 const connect = (path, container, terminal, setMessage) => {
   const url = urlOf(path, container);
-  const address = new URL(url);
-  address.protocol = url.protocol.replace("http", "ws");
-  const socket = new WebSocket(address, protocols());
+  const socket = openSocket(url, "v5.channel.k8s.io");
   const encoder = new TextEncoder();
   let opened = false;
   let reason = "";
@@ -67,7 +57,6 @@ const connect = (path, container, terminal, setMessage) => {
   const resize = () => send(RESIZE, JSON.stringify({ Width: terminal.cols, Height: terminal.rows }));
   terminal.onResize(resize);
   terminal.onData(text => (socket.bufferedAmount < MAX_BUFFERED_REPLY_BYTES || !REPLY.test(text)) && send(STDIN, text));
-  socket.binaryType = "arraybuffer";
   socket.onopen = () => {
     opened = true;
     resize();

@@ -27,7 +27,7 @@ const signIn = async bearerToken => {
     session.set({ state: "in", user });
   } catch (error) {
     if (isRejection(error)) {
-      endSession(token.get() ? "unknown" : undefined);
+      endSession(token.get() ? "unknown" : undefined, token.get() && error.code === 400 ? error.message : undefined);
       return;
     }
     session.set({ state: "starting", retrying: true });

@@ -36,7 +36,12 @@ public final class UiLoginLinkFactory {
     public static String create(KubernetesClient client, String server) {
         // Put the code in the URL fragment, which browsers do not send, so that it is never
         // logged.
-        return server + "ui/#code=" + code(client);
+        return forBrowser(server) + "ui/#code=" + code(client);
+    }
+
+    /** On loopback, the UIs need no TLS, and so cause no warning about the certificate. */
+    public static String forBrowser(String server) {
+        return server.replaceFirst("^https(?=://(127\\.0\\.0\\.1|localhost|\\[::1]):)", "http");
     }
 
     private static String code(KubernetesClient client) {

@@ -11,7 +11,6 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.NegotiatingServerConnection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -189,7 +188,7 @@ public final class ConnectionLimits extends AbstractLifeCycle
             var connection = SlowHeaderReaper.innermost(getConnection());
             return connection != null
                     && !(connection instanceof ConnectionMetaData)
-                    && !(connection instanceof NegotiatingServerConnection);
+                    && !SlowHeaderReaper.isNegotiating(connection);
         }
 
         @Override

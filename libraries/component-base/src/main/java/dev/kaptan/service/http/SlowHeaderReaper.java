@@ -3,6 +3,7 @@ package dev.kaptan.service.http;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.NegotiatingServerConnection;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.internal.HttpConnection;
@@ -82,6 +83,13 @@ final class SlowHeaderReaper extends ConnectionReaper {
             var parser = http.getParser();
             return parser.inHeaderState() && (!parser.isStart() || http.getMessagesIn() == 0);
         }
-        return connection instanceof NegotiatingServerConnection;
+        return isNegotiating(connection);
+    }
+
+    /** Returns whether the protocol is still to be chosen, by ALPN or from the first bytes. */
+    static boolean isNegotiating(Connection connection) {
+        return connection instanceof NegotiatingServerConnection
+                || (connection instanceof Connection.UpgradeFrom
+                        && !(connection instanceof ConnectionMetaData));
     }
 }

@@ -55,6 +55,13 @@ public final class HandlerChain implements AutoCloseable {
     private static final int RESPONSE_HEAP_DIVISOR = 8;
     private static final int GROWTH_HEAP_DIVISOR = 256;
 
+    /**
+     * Gives a backend's pages an opaque origin, without the web UI's storage or service workers. A
+     * backend's own policies can only restrict them further.
+     */
+    private static final String BACKEND_SANDBOX =
+            "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads";
+
     private final Supplier<ApiServer> engine;
     private final RequestMetrics metrics;
     private final ChainPorts ports;
@@ -194,6 +201,7 @@ public final class HandlerChain implements AutoCloseable {
                     seat.close(); // an established watch is cheap
                     responses.send(watch, exchange);
                 } else {
+                    exchange.setHeader("Content-Security-Policy", BACKEND_SANDBOX);
                     backends.forward(response, exchange);
                 }
             }
@@ -275,11 +283,18 @@ public final class HandlerChain implements AutoCloseable {
                 exchange.method(),
                 exchange.context().info(),
                 exchange.context().query(),
-                Objects.requireNonNullElse(exchange.header("Accept"), "*/*"),
+                Objects.requireNonNullElse(accept(exchange), "*/*"),
                 Objects.requireNonNullElse(exchange.header("Content-Type"), ""),
                 Objects.requireNonNullElse(exchange.header("User-Agent"), ""),
                 exchange.user(),
                 body);
+    }
+
+    private static @Nullable String accept(Exchange exchange) {
+        var header = exchange.header("Accept");
+        return header == null && WebSocketProtocols.isUpgradeRequest(exchange)
+                ? WebSocketProtocols.accept(exchange).orElse(null)
+                : header;
     }
 
     /** Audit IDs must be unique but not secret, so a fast generator suffices. */

@@ -120,7 +120,7 @@ public final class CredentialAuthenticator {
     }
 
     /** Reads the Authorization header or, for browsers, a WebSocket subprotocol. */
-    private static String bearerToken(Exchange exchange) {
+    public static String bearerToken(Exchange exchange) {
         var header = exchange.header("Authorization");
         if (header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return header.substring(SCHEME.length()).strip();

@@ -105,6 +105,11 @@ public abstract class Exchange {
     /** Returns the client's unverified certificate chain, which may be empty. */
     public abstract List<X509Certificate> certificates();
 
+    /** Returns whether the request came over a network connection without TLS. */
+    public boolean isPlaintext() {
+        return false;
+    }
+
     /** Returns how long the client waits if the transport knows it, and otherwise zero. */
     public Duration clientTimeout() {
         return Duration.ZERO;

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 public final class WebSocketProtocols {
 
     private static final String BEARER = "base64url.bearer.authorization.k8s.io.";
+    private static final String ACCEPT = "base64url.accept.kaptan.dev.";
     private static final String HEADER = "Sec-WebSocket-Protocol";
 
     private WebSocketProtocols() {}
@@ -30,10 +31,19 @@ public final class WebSocketProtocols {
 
     /** Returns the token from a subprotocol, or empty if there is none or it is not base64. */
     public static Optional<String> bearerToken(Exchange exchange) {
+        return value(BEARER, exchange);
+    }
+
+    /** Returns what the web UI sends in place of an {@code Accept} header, to watch Tables. */
+    public static Optional<String> accept(Exchange exchange) {
+        return value(ACCEPT, exchange);
+    }
+
+    private static Optional<String> value(String prefix, Exchange exchange) {
         return all(exchange)
-                .filter(protocol -> protocol.startsWith(BEARER))
+                .filter(protocol -> protocol.startsWith(prefix))
                 .findFirst()
-                .flatMap(protocol -> decoded(protocol.substring(BEARER.length())));
+                .flatMap(protocol -> decoded(protocol.substring(prefix.length())));
     }
 
     private static Optional<String> decoded(String base64) {
