@@ -67,6 +67,7 @@ class DurableFilesRuleTest {
                     entry("HelperContainerHostAccess", SCRATCH),
                     entry("RemoteCluster", SCRATCH),
                     entry("RuntimeClassLoader", SCRATCH),
+                    entry("OfficialClientRedirect", SCRATCH),
                     entry("PodEnvironment", SCRATCH),
                     entry("ProcessTestbed", SCRATCH),
                     entry("Sandbox", SCRATCH),
