@@ -19,6 +19,7 @@ import dev.kaptan.api.engine.admission.RuntimeClassAdmission;
 import dev.kaptan.api.engine.admission.ServiceAccountAdmission;
 import dev.kaptan.api.engine.admission.StorageObjectInUseProtection;
 import dev.kaptan.api.engine.admission.TaintNodesByCondition;
+import dev.kaptan.api.engine.admission.address.AddressPermissionAdmission;
 import dev.kaptan.api.engine.admission.certificate.CertificateApproval;
 import dev.kaptan.api.engine.admission.certificate.CertificateSigning;
 import dev.kaptan.api.engine.admission.certificate.CertificateSubjectRestriction;
@@ -109,6 +110,7 @@ record AdmissionChainFactory(
                 List.of(
                         new CsrRequesterAdmission(),
                         new AddressClaimAdmission(registry, config.clock()),
+                        new AddressPermissionAdmission(registry, authorizer),
                         new CsrConditionTimeDefaulter(config.clock()),
                         new PodCertificateVerifier(authorizer, config.clock()),
                         new DeviceTaintTimeDefaulter(config.clock()),
