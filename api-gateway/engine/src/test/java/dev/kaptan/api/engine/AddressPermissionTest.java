@@ -65,7 +65,7 @@ class AddressPermissionTest {
                 path("default", "Gateway"),
                 json(
                         """
-                        {apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: g}, spec: {listeners: [
+                        {apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: g}, spec: {allowedListeners: {namespaces: {from: All}}, listeners: [
                          {name: any, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}},
                          {name: other, port: 81, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}},
                          {name: shop, port: 443, protocol: HTTPS, hostname: a.x, allowedRoutes: {namespaces: {from: All}}},
@@ -97,8 +97,10 @@ class AddressPermissionTest {
                     kaptan a.x/ | traefik a.x/ | false
                     nginx a.x/ | {tls: [{hosts: [a.x]}], rules: [{host: b.x}]} | false
                     kaptan *.x/ | kaptan a.x/ | false
+                    nginx *.x/ | {tls: [{hosts: ['*.x']}], rules: [{host: b.y}]} | false
                     nginx a.x/ from-to-www-redirect=true | nginx www.a.x/ | false
                     nginx a.x/ | nginx b.x/ server-alias=c.x,a.x | false
+                    kaptan / | kaptan localhost/ | false
                     kaptan /shop | kaptan /shop/cart | false
                     kaptan /shop | kaptan /other use-regex=true | false
                     {defaultBackend: {service: {name: s, port: {number: 80}}}} | kaptan /cart | false
@@ -164,6 +166,7 @@ class AddressPermissionTest {
                     HTTPRoute shop a.x | HTTPRoute shop - | false
                     HTTPRoute shop - | GRPCRoute shop *.x | false
                     HTTPRoute wild - | HTTPRoute wild a.b.y | false
+                    HTTPRoute any a.x | HTTPRoute own a.x | false
                     HTTPRoute any a.x | HTTPRoute later a.x | false
                     HTTPRoute any - | HTTPRoute any - {matches:[{path:{value:/a}}]} | false
                     TLSRoute tls *.x | TLSRoute tls a.x | false

@@ -126,7 +126,7 @@ public final class AddressPermissionAdmission implements ValidatingAdmissionPlug
                 new GatewayHostClaims(resource ->
                         lists.computeIfAbsent(
                                 resource, absent -> stored(GatewayHostClaims.GROUP, resource)));
-        var added = added(request, reader::of);
+        var added = added(request, reader::requested);
         // The namespace of a Gateway decides where all its traffic goes.
         added.removeIf(claim -> claim.host().proxy().startsWith(request.namespace() + "/"));
         checkHosts(
@@ -134,9 +134,8 @@ public final class AddressPermissionAdmission implements ValidatingAdmissionPlug
                 added,
                 () ->
                         GatewayHostClaims.RESOURCES.stream()
-                                .flatMap(resource -> reader.stored().apply(resource).stream())
-                                .filter(GatewayHostClaims::isMoreThanDefault),
-                reader::of);
+                                .flatMap(resource -> reader.stored().apply(resource).stream()),
+                reader::served);
     }
 
     private void checkHosts(
@@ -150,7 +149,9 @@ public final class AddressPermissionAdmission implements ValidatingAdmissionPlug
         var byNamespace =
                 objects.get()
                         .flatMap(object ->
-                                claimsOf.apply(object).stream().map(claim -> held(object, claim)))
+                                claimsOf.apply(object).stream()
+                                        .filter(HostClaim::reservesHost)
+                                        .map(claim -> held(object, claim)))
                         .collect(Collectors.groupingBy(Held::namespace));
         var own = byNamespace.getOrDefault(request.namespace(), List.of());
         byNamespace.remove(request.namespace());

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,10 +31,42 @@ record GatewayHostClaims(Function<String, List<JsonNode>> stored) {
     /** The paths of a rule's match, and the whole match. */
     private record Match(String path, String detail) {}
 
-    Set<HostClaim> of(JsonNode object) {
+    /** Returns the claims also for parents that do not allow the object, because they may later. */
+    Set<HostClaim> requested(JsonNode object) {
+        return of(object, any -> true);
+    }
+
+    /** Returns the claims that serve traffic which another namespace could take. */
+    Set<HostClaim> served(JsonNode object) {
+        return isDefault(object) ? Set.of() : of(object, Allowance::holds);
+    }
+
+    /**
+     * Whether a Gateway or a listener lets an object attach.
+     *
+     * @param from {@code All}, {@code Selector}, {@code Same} or {@code None}
+     */
+    private record Allowance(String from, JsonNode parent, JsonNode object) {
+
+        /** A selector counts as a match, because the labels of a namespace can change. */
+        boolean holds() {
+            return from.equals("Same")
+                    ? namespaceOf(parent).equals(namespaceOf(object))
+                    : !from.equals("None");
+        }
+    }
+
+    private Set<HostClaim> of(JsonNode object, Predicate<Allowance> allowed) {
         var claims = new HashSet<HostClaim>();
         var kind = Json.text(object, "kind");
         if (kind.equals("ListenerSet")) {
+            var gateway = find("gateways", gatewayOf(object));
+            var from =
+                    Json.at(gateway, "spec", "allowedListeners", "namespaces", "from")
+                            .asString("None");
+            if (!allowed.test(new Allowance(from, gateway, object))) {
+                return claims;
+            }
             for (var listener : Json.objectsAt(object, "spec", "listeners")) {
                 var host =
                         new Host(
@@ -45,7 +78,7 @@ record GatewayHostClaims(Function<String, List<JsonNode>> stored) {
         var sharing = kind.equals("TLSRoute") ? Kind.EXCLUSIVE : Kind.SHARED;
         var matches = matches(object);
         Json.objectsAt(object, "spec", "parentRefs").stream()
-                .flatMap(reference -> hosts(object, reference))
+                .flatMap(reference -> hosts(object, reference, allowed))
                 .forEach(host ->
                         matches.forEach(match ->
                                 claims.add(
@@ -54,19 +87,16 @@ record GatewayHostClaims(Function<String, List<JsonNode>> stored) {
         return claims;
     }
 
-    /**
-     * Returns whether an object serves traffic that another could take. A route without a backend
-     * or a hostname, such as a Gateway's redirect to HTTPS, is a default for all namespaces.
-     */
-    static boolean isMoreThanDefault(JsonNode object) {
+    /** A route without a hostname or a backend, such as a redirect to HTTPS, is there for all. */
+    private static boolean isDefault(JsonNode object) {
         var rules = Json.objectsAt(object, "spec", "rules");
-        return rules.isEmpty()
-                || !Json.at(object, "spec", "hostnames").isEmpty()
-                || rules.stream().anyMatch(rule -> !rule.path("backendRefs").isEmpty());
+        return !rules.isEmpty()
+                && Json.at(object, "spec", "hostnames").isEmpty()
+                && rules.stream().allMatch(rule -> rule.path("backendRefs").isEmpty());
     }
 
     /** A listener that does not exist may appear later, so the reference counts as it is. */
-    private Stream<Host> hosts(JsonNode route, JsonNode reference) {
+    private Stream<Host> hosts(JsonNode route, JsonNode reference, Predicate<Allowance> allowed) {
         var kind = reference.path("kind").asString("Gateway");
         if (!kind.equals("Gateway") && !kind.equals("ListenerSet")) {
             return Stream.empty();
@@ -83,7 +113,13 @@ record GatewayHostClaims(Function<String, List<JsonNode>> stored) {
             return narrowed(new Host(gateway, port(reference), HostClaim.ANY), names);
         }
         return listeners.stream()
-                .filter(listener -> allows(parent, listener, route))
+                .filter(listener ->
+                        allowed.test(
+                                new Allowance(
+                                        Json.at(listener, "allowedRoutes", "namespaces", "from")
+                                                .asString("Same"),
+                                        parent,
+                                        route)))
                 .flatMap(listener ->
                         narrowed(
                                 new Host(gateway, port(listener), Json.text(listener, "hostname")),
@@ -116,14 +152,6 @@ record GatewayHostClaims(Function<String, List<JsonNode>> stored) {
         return Json.text(route, "kind").equals("TLSRoute")
                 ? protocol.equals("TLS")
                 : protocol.startsWith("HTTP");
-    }
-
-    /** A selector counts as a match, because the labels of a namespace can change. */
-    private static boolean allows(JsonNode parent, JsonNode listener, JsonNode route) {
-        return !Json.at(listener, "allowedRoutes", "namespaces", "from")
-                        .asString("Same")
-                        .equals("Same")
-                || namespaceOf(parent).equals(namespaceOf(route));
     }
 
     /** A rule without matches, and a route without rules, match every request. */

@@ -43,10 +43,16 @@ record HostClaim(Host host, Kind kind, String path, String detail) {
                     && (!name.equals(ANY) || sharesPort(other));
         }
 
-        /** A wildcard covers one label in an Ingress, and any number in the Gateway API. */
+        /**
+         * A wildcard covers one label in an Ingress, and any number in the Gateway API. A rule
+         * without a host leaves every name to whoever wants it, except the proxy's own.
+         */
         boolean covers(Host other) {
-            if (!proxy.equals(other.proxy) || !sharesPort(other) || !name.startsWith("*.")) {
+            if (!proxy.equals(other.proxy) || !sharesPort(other)) {
                 return false;
+            }
+            if (!name.startsWith("*.")) {
+                return name.equals(ANY) && other.name.equals("localhost");
             }
             var suffix = name.substring(1);
             return other.name.endsWith(suffix)
@@ -76,12 +82,16 @@ record HostClaim(Host host, Kind kind, String path, String detail) {
         LISTENER
     }
 
+    /** Returns false for a wildcard certificate, which several namespaces may each have. */
+    boolean reservesHost() {
+        return !(path.equals(CERTIFICATE) && host.name().startsWith("*"));
+    }
+
     /** A claim of a stored object, since an API timestamp. */
     record Held(HostClaim claim, String namespace, String since) {}
 
     /**
-     * Returns whether this claim would get requests that now reach another namespace. A rule
-     * without a host serves only what nobody names, so naming a host takes nothing from it.
+     * Returns whether this claim would get requests that now reach another namespace.
      *
      * @param own the claims that this one's namespace already has
      */

@@ -19,8 +19,7 @@ final class IngressHostClaims {
     /** The annotations whose values affect the paths of other Ingresses of a host. */
     private static final Pattern HOST_WIDE =
             Pattern.compile(
-                    Pattern.quote(NGINX)
-                            + "(canary.*|use-regex|app-root|ssl-passthrough|server-snippet|auth-tls-.*)");
+                    ".*/(canary.*|use-regex|app-root|ssl-passthrough|server-snippets?|auth-tls-.*)");
 
     private final JsonNode spec;
     private final JsonNode annotations;
@@ -67,19 +66,16 @@ final class IngressHostClaims {
         }
     }
 
-    /** A wildcard certificate serves only the hosts of its own namespace. */
     private void addCertificate(JsonNode tls) {
         var hosts = Json.strings(tls.path("hosts"));
         (hosts.isEmpty() ? Set.of(HostClaim.ANY) : hosts)
-                .stream()
-                        .filter(host -> !host.startsWith("*"))
-                        .forEach(host ->
-                                claims.add(
-                                        new HostClaim(
-                                                hostOf(host),
-                                                kindOf(host),
-                                                HostClaim.CERTIFICATE,
-                                                className)));
+                .forEach(host ->
+                        claims.add(
+                                new HostClaim(
+                                        hostOf(host),
+                                        kindOf(host),
+                                        HostClaim.CERTIFICATE,
+                                        className)));
     }
 
     private void add(String host, String path, String type) {
