@@ -11,8 +11,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -42,6 +44,8 @@ record DnsConfig(StaticHosts hosts, Map<Name, List<InetSocketAddress>> servers) 
     static DnsConfig parse(
             Map<String, String> data, Name clusterDomain, Consumer<String> problems) {
         var servers = new HashMap<Name, List<InetSocketAddress>>();
+        var unparsed = new HashSet<>(Set.of(UPSTREAM, STUB_DOMAINS));
+        unparsed.retainAll(data.keySet());
         data.forEach((key, value) ->
                 skipIfInvalid(
                         key,
@@ -57,7 +61,12 @@ record DnsConfig(StaticHosts hosts, Map<Name, List<InetSocketAddress>> servers) 
                                                 "the supported keys are %s, %s and %s"
                                                         .formatted(HOSTS, STUB_DOMAINS, UPSTREAM));
                             }
+                            unparsed.remove(key);
                         }));
+        if (!unparsed.isEmpty()) {
+            // Any name may be a private one, which must not go to other servers.
+            servers.put(Name.root, List.of());
+        }
         return new DnsConfig(StaticHosts.parse(data.getOrDefault(HOSTS, ""), problems), servers);
     }
 

@@ -68,7 +68,7 @@ final class DnsConfigWatcher {
         config = parse(requireNonNullElse(configMap.getData(), Map.of()), problems::add);
         if (!problems.isEmpty()) {
             var first = problems.subList(0, Math.min(problems.size(), MAX_REPORTED_PROBLEMS));
-            warnings.warn(configMap, "InvalidDNSConfig", "Ignored " + String.join("; ", first));
+            warnings.warn(configMap, "InvalidDNSConfig", "Cannot use " + String.join("; ", first));
         }
     }
 

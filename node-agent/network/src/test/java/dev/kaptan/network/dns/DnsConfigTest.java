@@ -66,6 +66,13 @@ class DnsConfigTest {
         assertThat(problems).singleElement().asString().startsWith(key).contains(problem);
     }
 
+    @ParameterizedTest
+    @CsvSource({"stubDomains, {", "upstreamNameservers, [1]"})
+    void noNameIsForwardedIfItsServersAreUnknown(String key, String value) {
+        assertThat(parse(Map.of(key, value)).serversFor(DnsRecords.name("db.corp.example")))
+                .isEmpty();
+    }
+
     @Test
     void anInvalidPartLeavesTheOthersInEffect() {
         var config =
