@@ -109,7 +109,8 @@ record ForwarderContainers(
     }
 
     /**
-     * Starts a forwarder.
+     * Starts a forwarder. Docker hides the addresses of clients, so one whose source ranges exclude
+     * some only holds its port.
      *
      * @throws ContainerRuntimeException for example if the host's port is in use
      */
@@ -145,7 +146,7 @@ record ForwarderContainers(
                                                 ""))
                                 .withEntrypoint("/opt/kaptan/image/forwarder-entrypoint")
                                 .withCmd(
-                                        forward.protocol(),
+                                        forward.admitsEveryClient() ? forward.protocol() : "closed",
                                         String.valueOf(forward.hostPort()),
                                         address,
                                         forward.clusterIp(),

@@ -119,7 +119,8 @@ record MappedPorts(List<Target> targets) {
                 mapping.address(),
                 target.hostPort(),
                 service.map(PortForward::clusterIp).orElse(target.address()),
-                service.map(PortForward::servicePort).orElse(mapping.nodePort()));
+                service.map(PortForward::servicePort).orElse(mapping.nodePort()),
+                service.map(PortForward::sourceRanges).orElse(List.of()));
     }
 
     /** Returns whether a change of a Pod may change a forward. */

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.ports;
 
+import dev.kaptan.client.meta.LoadBalancerSourceRanges;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.helpers.net.AddressClaims;
@@ -176,7 +177,7 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
         forwards.sort(Comparator.comparing(each -> each.hostPort() != each.servicePort()));
         forwards.addAll(forwards.stream().map(each -> each.at(PortForward.LOCALHOST)).toList());
         if (ownAddresses || !isLoadBalancerOf(service)) {
-            forwards.addAll(forwards(service, ServicePort::getNodePort));
+            forwards.addAll(forwards(service, ServicePort::getNodePort, List.of()));
         }
         return forwards.stream().distinct().toList();
     }
@@ -186,7 +187,11 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
         if (!isLoadBalancerOf(service)) {
             return List.of();
         }
-        return forwards(service, port -> hostPorts.applyAsInt(port.getPort())).stream()
+        return forwards(
+                        service,
+                        port -> hostPorts.applyAsInt(port.getPort()),
+                        LoadBalancerSourceRanges.of(service))
+                .stream()
                 .map(each -> ownAddresses ? each.at(ownAddress(each.clusterIp())) : each)
                 .toList();
     }
@@ -206,7 +211,9 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
     }
 
     private static List<PortForward> forwards(
-            Service service, Function<ServicePort, @Nullable Integer> hostPortOf) {
+            Service service,
+            Function<ServicePort, @Nullable Integer> hostPortOf,
+            List<String> sourceRanges) {
         var clusterIp =
                 service.getSpec().getClusterIPs().stream()
                         .filter(IpAddress::isIpv4)
@@ -222,7 +229,8 @@ record PortPlanner(boolean loadBalancers, IntUnaryOperator hostPorts, boolean ow
                                 PortForward.LOCALHOST,
                                 hostPort,
                                 clusterIp,
-                                port.getPort()));
+                                port.getPort(),
+                                sourceRanges));
             }
         }
         return forwards;

@@ -36,7 +36,14 @@ final class RelayForwarders implements PortForwarders {
                 new InetSocketAddress(
                         InetAddress.ofLiteral(forward.clusterIp()), forward.servicePort());
         try {
-            open.put(forward.key(), relay.forward(forward.protocol(), port, target, null));
+            open.put(
+                    forward.key(),
+                    relay.forward(
+                            forward.protocol(),
+                            port,
+                            target,
+                            null,
+                            PortRelay.admitting(forward.sourceRanges())));
         } catch (IOException e) {
             throw new PortRefusedException(e);
         }

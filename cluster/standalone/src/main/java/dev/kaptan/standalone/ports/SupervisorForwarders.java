@@ -22,7 +22,8 @@ record SupervisorForwarders(SupervisorClient supervisor) implements PortForwarde
                     forward.hostAddress(),
                     forward.hostPort(),
                     forward.clusterIp(),
-                    forward.servicePort());
+                    forward.servicePort(),
+                    forward.sourceRanges());
         } catch (IllegalArgumentException refused) {
             throw new PortRefusedException(refused);
         }

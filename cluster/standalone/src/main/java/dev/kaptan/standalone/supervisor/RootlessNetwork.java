@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -184,7 +185,8 @@ final class RootlessNetwork implements AutoCloseable {
                                     request.get(1),
                                     request.get(2),
                                     address(request.subList(3, 5)),
-                                    address(request.subList(5, 7)));
+                                    address(request.subList(5, 7)),
+                                    PortRelay.admitting(request.subList(7, request.size())));
                     case "reserve" -> reserve(request.subList(1, request.size()));
                     case "unpublish" -> unpublish(request.get(1));
                     case "published" -> keys();
@@ -198,7 +200,11 @@ final class RootlessNetwork implements AutoCloseable {
     }
 
     private synchronized List<String> publish(
-            String key, String protocol, InetSocketAddress port, InetSocketAddress target)
+            String key,
+            String protocol,
+            InetSocketAddress port,
+            InetSocketAddress target,
+            Predicate<InetAddress> admits)
             throws IOException {
         var listener =
                 new Listener(protocol.toLowerCase(Locale.ROOT), port.getAddress(), port.getPort());
@@ -209,7 +215,8 @@ final class RootlessNetwork implements AutoCloseable {
             try {
                 published.put(
                         key,
-                        new PublishedPort(listener, relay.forward(protocol, port, target, null)));
+                        new PublishedPort(
+                                listener, relay.forward(protocol, port, target, null, admits)));
             } catch (BindException e) {
                 throw new IOException(
                         port.getPort() < Rootless.lowestPort()

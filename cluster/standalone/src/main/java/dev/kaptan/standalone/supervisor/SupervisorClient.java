@@ -83,9 +83,16 @@ public record SupervisorClient(DataDirectoryLayout layout) {
      * @throws UserException with the reason, if the host's port cannot be opened
      */
     public void publish(
-            String key, String protocol, String hostAddress, int hostPort, String address, int port)
+            String key,
+            String protocol,
+            String hostAddress,
+            int hostPort,
+            String address,
+            int port,
+            List<String> sourceRanges)
             throws IOException {
-        socket().call(
+        var request =
+                Stream.of(
                         "publish",
                         key,
                         protocol,
@@ -93,11 +100,12 @@ public record SupervisorClient(DataDirectoryLayout layout) {
                         Integer.toString(hostPort),
                         address,
                         Integer.toString(port));
+        socket().call(Stream.concat(request, sourceRanges.stream()).toArray(String[]::new));
     }
 
     /** Like {@link #publish}, for the API server's port on the cluster's loopback. */
     public void publishApi(int port) throws IOException {
-        publish(API_KEY, "tcp", "127.0.0.1", port, "127.0.0.1", port);
+        publish(API_KEY, "tcp", "127.0.0.1", port, "127.0.0.1", port, List.of());
     }
 
     /** Keeps these TCP ports of a cluster without root free, whatever the host uses them for. */

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -74,6 +75,24 @@ class MappedPortsTest {
         assertThat(ports.forwards(List.of(WEB), List.of(hostPort(nodeOfPod)), true))
                 .extracting(PortForward::key)
                 .containsExactly(expected);
+    }
+
+    @Test
+    void aMappingToALoadBalancerKeepsItsSourceRanges() {
+        var restricted =
+                new ServiceBuilder(WEB)
+                        .editSpec()
+                        .withLoadBalancerSourceRanges("127.0.0.0/8")
+                        .endSpec()
+                        .build();
+        var target =
+                new MappedPorts.Target(
+                        PortMapping.parse("0.0.0.0:8080:80"), 8080, "worker", "10.0.0.2", false);
+
+        assertThat(new MappedPorts(List.of(target)).forwards(List.of(restricted), List.of(), true))
+                .singleElement()
+                .returns(List.of("127.0.0.0/8"), PortForward::sourceRanges)
+                .returns(false, PortForward::admitsEveryClient);
     }
 
     @ParameterizedTest

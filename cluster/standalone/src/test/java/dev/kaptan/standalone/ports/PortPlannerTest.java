@@ -22,6 +22,7 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -74,6 +75,30 @@ class PortPlannerTest {
         assertThat(granted(planner.plan(services, Set.of())))
                 .containsExactly(
                         "53/TCP 10.96.0.1:53", "53/UDP 10.96.0.1:53", "30002/TCP 10.96.0.2:80");
+    }
+
+    @Test
+    void thePortsOfALoadBalancerHaveTheSourceRangesOfItsFieldOrAnnotation() {
+        var field = service(1, "LoadBalancer", port("TCP", 5001, 30001));
+        field.getSpec().setLoadBalancerSourceRanges(List.of(" 10.0.0.0/8"));
+        var annotated = service(2, "LoadBalancer", port("TCP", 5002, null));
+        annotated
+                .getMetadata()
+                .setAnnotations(
+                        Map.of(
+                                "service.beta.kubernetes.io/load-balancer-source-ranges",
+                                "10.0.0.0/8, 127.0.0.0/8"));
+
+        assertThat(granted(withoutRoot.plan(List.of(field, annotated), Set.of())))
+                .containsExactly(
+                        "127.96.0.1:5001/TCP 10.96.0.1:5001 from 10.0.0.0/8",
+                        "5001/TCP 10.96.0.1:5001 from 10.0.0.0/8",
+                        "30001/TCP 10.96.0.1:5001",
+                        "127.96.0.2:5002/TCP 10.96.0.2:5002 from 10.0.0.0/8,127.0.0.0/8",
+                        "5002/TCP 10.96.0.2:5002 from 10.0.0.0/8,127.0.0.0/8");
+        assertThat(planner.plan(List.of(field, annotated), Set.of()))
+                .extracting(claim -> claim.forward().admitsEveryClient())
+                .containsExactly(false, true);
     }
 
     @Test

@@ -82,7 +82,8 @@ public final class HostPortImporter {
                             port.protocol(),
                             each.at(port.address()),
                             each.at(each.target()),
-                            each.source()));
+                            each.source(),
+                            _ -> true));
         } catch (IOException taken) {
             // The cluster uses this port itself. A later sync tries again.
         }

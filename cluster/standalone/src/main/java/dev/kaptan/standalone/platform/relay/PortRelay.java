@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.platform.relay;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.NamespaceSockets;
 import dev.kaptan.linux.NodeNamespace.SocketOpener;
 import dev.kaptan.linux.SocketTable;
@@ -19,6 +21,9 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Forwards ports of one network namespace to addresses in another. Its ports share one budget of
@@ -52,27 +57,42 @@ public final class PortRelay {
         }
     }
 
+    /** Returns whether a client is in one of some CIDRs. None admits every client. */
+    public static Predicate<InetAddress> admitting(List<String> sourceRanges) {
+        var ranges =
+                sourceRanges.stream()
+                        .flatMap(each -> Stream.ofNullable(IpPrefix.parseLenient(each)))
+                        .toList();
+        return sourceRanges.isEmpty()
+                ? _ -> true
+                : client -> ranges.stream().anyMatch(range -> range.contains(IpAddress.of(client)));
+    }
+
     /**
      * Starts forwarding a port. Closing the result frees it, and leaves TCP connections open.
      *
      * @param protocol {@code tcp} or {@code udp}, in any case
      * @param source the address to connect from; null for the kernel's choice
+     * @param admits selects the clients. The others get a reset, or no response
      * @throws java.net.BindException if the port is in use or privileged
      */
     public Closeable forward(
             String protocol,
             InetSocketAddress port,
             InetSocketAddress target,
-            @Nullable InetAddress source)
+            @Nullable InetAddress source,
+            Predicate<InetAddress> admits)
             throws IOException {
         if (protocol.equalsIgnoreCase("udp")) {
             var socket = listeners.open(() -> DatagramChannel.open(family(port)));
-            var flows = new UdpFlows(socket, () -> connectUdp(target, source), budget);
+            var flows = new UdpFlows(socket, () -> connectUdp(target, source), budget, admits);
             return serve(socket, () -> socket.bind(port), flows::run);
         }
         var socket = listeners.open(() -> ServerSocketChannel.open(family(port)));
         return serve(
-                socket, () -> socket.bind(port, BACKLOG), () -> accept(socket, target, source));
+                socket,
+                () -> socket.bind(port, BACKLOG),
+                () -> accept(socket, target, source, admits));
     }
 
     private DatagramChannel connectUdp(InetSocketAddress target, @Nullable InetAddress source)
@@ -121,11 +141,18 @@ public final class PortRelay {
     }
 
     private void accept(
-            ServerSocketChannel socket, InetSocketAddress target, @Nullable InetAddress source) {
+            ServerSocketChannel socket,
+            InetSocketAddress target,
+            @Nullable InetAddress source,
+            Predicate<InetAddress> admits) {
         while (socket.isOpen()) {
             Socket client = null;
             try {
                 client = socket.accept().socket();
+                if (!admits.test(client.getInetAddress())) {
+                    RelayedConnection.reset(client);
+                    continue;
+                }
                 var upstream = open(() -> SocketChannel.open(family(target)), source).socket();
                 var connection = new RelayedConnection(client, upstream);
                 var account =

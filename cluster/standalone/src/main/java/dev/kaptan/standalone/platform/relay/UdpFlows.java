@@ -5,6 +5,8 @@ import dev.kaptan.service.http.ConnectionBudget;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -12,6 +14,7 @@ import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 
 /** Relays the datagrams of one port. Each client has a socket of its own, for its responses. */
 final class UdpFlows {
@@ -26,12 +29,18 @@ final class UdpFlows {
     private final DatagramChannel port;
     private final SocketOpener<DatagramChannel> sockets;
     private final ConnectionBudget budget;
+    private final Predicate<InetAddress> admits;
     private final SequencedMap<SocketAddress, Flow> flows = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
      * @param sockets opens a socket that is connected to the target
      */
-    UdpFlows(DatagramChannel port, SocketOpener<DatagramChannel> sockets, ConnectionBudget budget) {
+    UdpFlows(
+            DatagramChannel port,
+            SocketOpener<DatagramChannel> sockets,
+            ConnectionBudget budget,
+            Predicate<InetAddress> admits) {
+        this.admits = admits;
         this.port = port;
         this.sockets = sockets;
         this.budget = budget;
@@ -43,6 +52,9 @@ final class UdpFlows {
         while (port.isOpen()) {
             try {
                 var client = port.receive(datagram.clear());
+                if (!admits.test(((InetSocketAddress) client).getAddress())) {
+                    continue;
+                }
                 var flow = flows.get(client);
                 (flow == null || !flow.socket.isOpen() ? open(client) : flow).send(datagram.flip());
             } catch (IOException lost) {

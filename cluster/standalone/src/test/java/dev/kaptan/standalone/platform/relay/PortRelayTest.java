@@ -29,6 +29,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Both sides are this host's network. RestrictedHostIT has two. */
 @Timeout(60)
@@ -44,10 +45,12 @@ class PortRelayTest {
 
     PortRelayTest() throws IOException {}
 
-    private Closeable forward(String protocol, InetSocketAddress from, InetSocketAddress to)
+    private Closeable forward(
+            String protocol, InetSocketAddress from, InetSocketAddress to, String... sourceRanges)
             throws IOException {
         var budget = new ConnectionBudget(() -> (long) LIMIT * ConnectionBudget.CONNECTION_BYTES);
-        return new PortRelay(sockets, sockets, budget).forward(protocol, from, to, null);
+        return new PortRelay(sockets, sockets, budget)
+                .forward(protocol, from, to, null, PortRelay.admitting(List.of(sourceRanges)));
     }
 
     private Socket connect() throws IOException {
@@ -67,6 +70,35 @@ class PortRelayTest {
             accepted.getOutputStream().write("response".getBytes(UTF_8));
             accepted.shutdownOutput();
             assertThat(client.getInputStream()).hasContent("response");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onlyClientsInTheSourceRangesPass() throws IOException {
+        var admitted = InetAddress.ofLiteral("127.0.0.9");
+        try (var _ = forward("tcp", port, target, "10.0.0.0/8", "127.0.0.9/32")) {
+            assertReset();
+            try (var client = new Socket(LOOPBACK, port.getPort(), admitted, 0);
+                    var accepted = server.accept()) {
+                client.getOutputStream().write(7);
+                assertThat(accepted.getInputStream().read()).isEqualTo(7);
+            }
+        }
+        try (var udp = new DatagramSocket(0, LOOPBACK);
+                var _ =
+                        forward(
+                                "udp",
+                                port,
+                                (InetSocketAddress) udp.getLocalSocketAddress(),
+                                "127.0.0.9/32");
+                var other = new DatagramSocket(0, LOOPBACK);
+                var client = new DatagramSocket(0, admitted)) {
+            other.send(new DatagramPacket(new byte[] {1}, 1, port));
+            client.send(new DatagramPacket(new byte[] {2}, 1, port));
+            var first = new DatagramPacket(new byte[1], 1);
+            udp.receive(first);
+            assertThat(first.getData()).containsExactly(2);
         }
     }
 
