@@ -28,6 +28,19 @@ final class RestrictedHost implements AutoCloseable {
                 chmod +x $scratch/unsupported
                 for each in nft iptables; do mount --bind $scratch/unsupported "$(command -v $each)"; done
                 """),
+        WITHOUT_BRIDGE_RULES(
+                """
+                cp "$(command -v nft)" $scratch/nft
+                cat >$scratch/limited <<END
+                #!/bin/sh
+                [ "\\$1" = -f ] || exec $scratch/nft "\\$@"
+                script=\\$(cat)
+                case \\$script in *"table bridge "*) echo Error: Operation not supported; exit 1; esac
+                printf '%s\\n' "\\$script" | $scratch/nft "\\$@"
+                END
+                chmod +x $scratch/limited
+                mount --bind $scratch/limited "$(command -v nft)"
+                """),
         ROOT_WITHOUT_CGROUPS(
                 "for each in $(findmnt -nl -t cgroup,cgroup2 -o TARGET); do mount -o"
                         + " remount,bind,ro $each; done");

@@ -84,6 +84,10 @@ class RestrictedHostIT {
             switch (privileges) {
                 case SUBORDINATE_IDS, ROOT_WITHOUT_CGROUPS -> enforcesPolicies(host);
                 case SINGLE_ID -> refusesOtherUsers(host, output);
+                case WITHOUT_BRIDGE_RULES -> {
+                    keepsSourceRanges(host);
+                    preventsForgery(host);
+                }
                 case WITHOUT_NFTABLES -> reportsPolicies(host, output);
             }
 
@@ -117,6 +121,31 @@ class RestrictedHostIT {
         host.shell("./kaptan up --require network-policy");
         host.shell(DENY_ALL);
         host.await(FROM_POD.formatted(HELLO), "unreachable");
+    }
+
+    private static void keepsSourceRanges(RestrictedHost host) {
+        var restrict =
+                "kubectl -n kube-system annotate --overwrite service kaptan-ingress"
+                        + " service.beta.kubernetes.io/load-balancer-source-ranges=";
+        var request = "curl -s -m 3 127.0.0.1:8080 || echo refused";
+        host.shell(restrict + "10.0.0.0/8");
+        host.await(request, "refused");
+        host.shell(restrict + "127.0.0.1/32");
+        host.await(request, "user ");
+    }
+
+    private static void preventsForgery(RestrictedHost host) {
+        long netRaw = 1L << 13;
+        var bounding = host.shell("kubectl exec web -- awk '/CapBnd/ { print $2 }' /proc/1/status");
+        assertThat(Long.parseLong(bounding.strip(), 16) & netRaw).isZero();
+        host.shell(
+                "kubectl run raw --image=%s --override-type=strategic --overrides='{\"spec\":{\"terminationGracePeriodSeconds\":0,\"containers\":[{\"name\":\"raw\",\"securityContext\":{\"capabilities\":{\"add\":[\"NET_RAW\"]}}}]}}' -- sleep 1d"
+                        .formatted(RestrictedHost.IMAGE));
+        host.await("kubectl get pod raw", "Running");
+
+        enforcesPolicies(host);
+
+        host.await("kubectl get pod raw", "NetworkPolicyNotEnforced");
     }
 
     private static void refusesOtherUsers(RestrictedHost host, String outputOfUp) {

@@ -62,11 +62,22 @@ public record ContainerSpec(
     }
 
     public ContainerSpec with(ContainerResources other) {
-        return with(env, mounts, other, targetContainerId, devices);
+        return with(env, mounts, other, security, targetContainerId, devices);
     }
 
     public ContainerSpec sharingProcessesOf(@Nullable String containerId) {
-        return with(env, mounts, resources, containerId, devices);
+        return with(env, mounts, resources, security, containerId, devices);
+    }
+
+    /** Returns a copy that lacks a capability, unless it asks for it. */
+    public ContainerSpec withoutDefault(String capability) {
+        return with(
+                env,
+                mounts,
+                resources,
+                security.withoutDefault(capability),
+                targetContainerId,
+                devices);
     }
 
     /**
@@ -81,6 +92,7 @@ public record ContainerSpec(
                 Stream.concat(kept, variables.stream()).toList(),
                 Stream.concat(mounts.stream(), files.stream()).distinct().toList(),
                 resources,
+                security,
                 targetContainerId,
                 Stream.concat(devices.stream(), more.stream()).distinct().toList());
     }
@@ -89,6 +101,7 @@ public record ContainerSpec(
             List<EnvironmentVariable> variables,
             List<Mount> files,
             ContainerResources limits,
+            SecurityContext context,
             @Nullable String containerId,
             List<Device> all) {
         return new ContainerSpec(
@@ -103,7 +116,7 @@ public record ContainerSpec(
                 workingDir,
                 files,
                 limits,
-                security,
+                context,
                 stdin,
                 stdinOnce,
                 tty,

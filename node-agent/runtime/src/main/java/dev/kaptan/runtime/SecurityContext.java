@@ -3,6 +3,7 @@ package dev.kaptan.runtime;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The security settings of a container's processes.
@@ -73,6 +74,26 @@ public record SecurityContext(
                 null,
                 false,
                 false);
+    }
+
+    SecurityContext withoutDefault(String capability) {
+        if (privileged || capabilitiesAdd.contains(capability) || capabilitiesAdd.contains("ALL")) {
+            return this;
+        }
+        return new SecurityContext(
+                runAsUser,
+                runAsGroup,
+                supplementalGroups,
+                privileged,
+                readOnlyRootFilesystem,
+                capabilitiesAdd,
+                Stream.concat(capabilitiesDrop.stream(), Stream.of(capability)).distinct().toList(),
+                noNewPrivileges,
+                seccompProfile,
+                appArmorProfile,
+                runAsUsername,
+                unmaskedProc,
+                strictGroups);
     }
 
     /** Returns a security context with the container engine's defaults. */

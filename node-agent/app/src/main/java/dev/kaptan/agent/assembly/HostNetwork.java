@@ -3,6 +3,7 @@ package dev.kaptan.agent.assembly;
 import dev.kaptan.agent.network.HostNetworkServices;
 import dev.kaptan.agent.network.HostPortChangeNotifier;
 import dev.kaptan.agent.network.SharedHostNetwork;
+import dev.kaptan.agent.network.UnprotectedPodStopper;
 import dev.kaptan.agent.node.NetworkRulesProblem;
 import dev.kaptan.agent.worker.PodNetworkRules;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * An agent's access to the host's service proxy, NetworkPolicy enforcement and DNS server.
@@ -87,6 +89,24 @@ record HostNetwork(@Nullable HostNetworkServices own, @Nullable SharedHostNetwor
                     LOG.debug("The sandboxes of an earlier agent cannot be listed", e);
                 }
             });
+        }
+    }
+
+    /** Adds the node to the services, without waiting for another agent to start them. */
+    void addNode(AgentContext context, ContainerRuntime runtime) {
+        if (own == null && shared == null) {
+            return;
+        }
+        var pods = context.informers().of(context.boundPods());
+        var stopper =
+                new UnprotectedPodStopper(
+                        pods, runtime, context.events()::warning, context.clock());
+        Consumer<HostNetworkServices> add =
+                services -> services.addNode(context.properties(), pods, stopper);
+        if (own != null) {
+            add.accept(own);
+        } else if (shared != null) {
+            shared.whenStarted(add);
         }
     }
 

@@ -61,6 +61,7 @@ public final class NodeAgent implements AutoCloseable {
         var base = new RuntimeParts(context, this::isInRuntime, cleanups);
         var network = HostNetwork.start(context, base.runtime, cleanups);
         network.publishHostPorts(context);
+        network.addNode(context, base.runtime);
         network.adoptSandboxes(base.runtime);
         var host = new PodHostParts(context, base, network, cleanups);
         view =

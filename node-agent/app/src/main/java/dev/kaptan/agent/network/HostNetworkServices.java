@@ -26,6 +26,7 @@ import dev.kaptan.network.http.StreamServiceRelay;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
+import dev.kaptan.network.proxy.HostFirewallPorts;
 import dev.kaptan.network.proxy.HostProxyRegistry;
 import dev.kaptan.network.proxy.NetlinkConntrack;
 import dev.kaptan.network.proxy.NftRuleSource;
@@ -34,8 +35,10 @@ import dev.kaptan.network.proxy.PodHostPort;
 import dev.kaptan.network.proxy.PodSourceGuard;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
+import dev.kaptan.network.proxy.ReloadGuard;
 import dev.kaptan.network.proxy.ScriptConntrack;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.network.route.PodRouteController;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Sandbox;
@@ -55,6 +58,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +74,11 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     /** Null if another CNI plugin provides the Pod network. */
     private final @Nullable PodSourceGuard sources;
 
+    private final List<HostFirewallPorts> firewallPorts;
+
+    /** One for each node of this host. */
+    private final List<UnprotectedPodStopper> stoppers;
+
     private final String dnsAddress;
 
     /** The components to close, in shutdown order. */
@@ -78,8 +87,12 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     private HostNetworkServices(
             List<NetworkRulesGate> families,
             @Nullable PodSourceGuard sources,
+            List<HostFirewallPorts> firewallPorts,
+            List<UnprotectedPodStopper> stoppers,
             String dnsAddress,
             List<AutoCloseable> closeables) {
+        this.firewallPorts = firewallPorts;
+        this.stoppers = stoppers;
         this.sources = sources;
         this.families = families;
         this.dnsAddress = dnsAddress;
@@ -135,6 +148,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                                         .toString())
                         : null;
         var families = new ArrayList<NetworkRulesGate>();
+        var firewallPorts = new ArrayList<HostFirewallPorts>();
+        var stoppers = new CopyOnWriteArrayList<UnprotectedPodStopper>();
         var syncers = new ArrayList<AutoCloseable>();
         for (var settings : proxySettings(properties, agent, dns.port())) {
             var policies =
@@ -142,6 +157,21 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                             ? null
                             : new NetworkPolicyRuleSource(
                                     informers, view::informers, settings, events::warning, clock);
+            var cache = policies == null ? null : informers.of(NetworkPolicy.class);
+            // A network that Kaptan has created has no firewall, and must not outlive its cluster.
+            var guard =
+                    Rootless.isEntered() || NodeNamespace.isEntered()
+                            ? null
+                            : new ReloadGuard(
+                                    host,
+                                    settings,
+                                    () -> cache != null && cache.store().size() > 0,
+                                    clock);
+            var ports = new HostFirewallPorts(informers, settings);
+            if (settings.nodeNetwork() != null) {
+                ports.open("UDP", PodNetworkMode.VXLAN_PORT);
+            }
+            firewallPorts.add(ports);
             var proxy =
                     ServiceProxy.on(
                             host,
@@ -149,7 +179,10 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                             settings,
                             informers,
                             controllers,
-                            policies == null ? NftRuleSource.NONE : policies,
+                            NftRuleSource.of(
+                                    Stream.<@Nullable NftRuleSource>of(policies, guard, ports)
+                                            .flatMap(Stream::ofNullable)
+                                            .toList()),
                             () -> zone(node),
                             new WarningEventReporter(events::warning, clock));
             if (properties.hasRemoteNodes()) {
@@ -165,7 +198,9 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                     new NetworkRulesGate(
                             proxy,
                             policies,
-                            policies == null ? null : informers.of(NetworkPolicy.class),
+                            cache,
+                            sources,
+                            guard,
                             agent.toolsDir(),
                             new WarningEventReporter(events::warning, clock));
             var relay = new StreamServiceRelay(gate::allowsProxy);
@@ -187,7 +222,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             if (routes != null) {
                 routes.start();
             }
-            Stream.of(startProbe(settings, gate, routes, node), proxy, relay, routes)
+            Stream.of(startProbe(settings, gate, routes, node, stoppers), proxy, relay, routes)
                     .filter(Objects::nonNull)
                     .forEach(syncers::add);
             families.add(gate);
@@ -229,6 +264,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         return new HostNetworkServices(
                 List.copyOf(families),
                 sources,
+                firewallPorts,
+                stoppers,
                 properties.dnsAddress(),
                 Stream.concat(syncers.stream(), others).toList());
     }
@@ -282,13 +319,16 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             ProxySettings settings,
             NetworkRulesGate gate,
             @Nullable PodRouteController routes,
-            Informer<Node> node)
+            Informer<Node> node,
+            List<UnprotectedPodStopper> stoppers)
             throws IOException {
         var probe = NftTableProbe.open(settings.family(), settings.table());
         var proxy = gate.proxy();
         probe.alsoRun(() -> {
             proxy.checkHost(podCidrs(node));
             gate.reportUnenforcedPolicies();
+            stoppers.forEach(each ->
+                    each.check(settings.family(), pod -> gate.exposure(pod, probe::isDropped)));
         });
         probe.start(
                 proxy::hasWritten,
@@ -353,6 +393,15 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 .orElse("");
     }
 
+    /** Opens the firewall for a node of this host, and holds its running Pods to their policies. */
+    public void addNode(AgentProperties node, Informer<Pod> pods, UnprotectedPodStopper stopper) {
+        for (var ports : firewallPorts) {
+            ports.open("TCP", node.listenPort());
+            ports.openDeclaredPorts(node.nodeName(), pods);
+        }
+        stoppers.add(stopper);
+    }
+
     public void setHostPorts(String podUid, List<PodHostPort> ports) {
         families.forEach(each -> each.proxy().hostPorts(podUid, ports));
     }
@@ -396,6 +445,11 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             Thread.currentThread().interrupt();
             return "the agent is stopping";
         }
+    }
+
+    @Override
+    public boolean forbidsRawSockets() {
+        return families.getFirst().isUnfiltered();
     }
 
     @Override

@@ -4,19 +4,28 @@ import dev.kaptan.agent.node.NetworkRulesProblem;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
+import dev.kaptan.network.proxy.PodSourceGuard;
+import dev.kaptan.network.proxy.ReloadGuard;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Reports whether the host's nftables rules of one IP family are installed, and delays Pods that
@@ -25,6 +34,8 @@ import java.util.Objects;
  * @param policies the source of NetworkPolicy rules; null if this host does not enforce
  *     NetworkPolicies
  * @param cache the NetworkPolicy informer; null if {@code policies} is null
+ * @param sources null if another CNI plugin provides the Pod network
+ * @param guard null if no firewall runs in this host's network
  * @param tools the directory of the {@link NetworkToolsFetcher}, or null
  * @param warnings for the policies that are not enforced
  */
@@ -32,8 +43,16 @@ record NetworkRulesGate(
         ServiceProxy proxy,
         @Nullable NetworkPolicyRuleSource policies,
         @Nullable Informer<NetworkPolicy> cache,
+        @Nullable PodSourceGuard sources,
+        @Nullable ReloadGuard guard,
         @Nullable Path tools,
         WarningEventReporter warnings) {
+
+    /** The capabilities with which a container can send from any IPv4 address. */
+    private static final Set<String> FORGING = Set.of("ALL", "NET_ADMIN", "NET_RAW");
+
+    private static final String UNFILTERED =
+            "the kernel has no nftables for bridges (CONFIG_NF_TABLES_BRIDGE), so ";
 
     /**
      * Returns why the rules are not all installed, or null if they are. At startup, waits briefly
@@ -64,7 +83,7 @@ record NetworkRulesGate(
 
     /** Gives each NetworkPolicy a warning while it is not enforced. Call it from one thread. */
     void reportUnenforcedPolicies() {
-        var reason = proxy.failure() == null ? proxy.bridgeProblem() : proxy.failure();
+        var reason = proxy.failure() == null ? obstacle() : proxy.failure();
         if (reason != null && cache != null) {
             cache.store()
                     .list()
@@ -77,6 +96,66 @@ record NetworkRulesGate(
                                             + reason));
         }
         warnings.endSync();
+    }
+
+    /** Returns why rules that have been written do not suffice for an isolated Pod, or null. */
+    private @Nullable String obstacle() {
+        var bypass = bypass();
+        return bypass != null || guard == null ? bypass : guard.problem();
+    }
+
+    /** Returns how any Pod can evade the rules that have been written, or null. */
+    private @Nullable String bypass() {
+        return proxy.family() == IpFamily.IPV6 && isUnfiltered()
+                ? UNFILTERED + "any Pod can forge an IPv6 address"
+                : proxy.bridgeProblem();
+    }
+
+    /** Returns whether the rules work, except those that tie a Pod to its addresses. */
+    boolean isUnfiltered() {
+        return sources != null && sources.isUnsupported() && proxy.failure() == null;
+    }
+
+    /** Returns why a Pod could evade the policies of any Pod, or null. */
+    private @Nullable String forgery(Pod pod) {
+        return isUnfiltered()
+                        && cache != null
+                        && cache.store().size() > 0
+                        && !PodAccessors.usesHostNetwork(pod)
+                        && asksToForge(pod)
+                ? UNFILTERED + "a container with NET_RAW or NET_ADMIN can forge addresses"
+                : null;
+    }
+
+    /** A privileged container is left out, because it could as well remove the rules. */
+    private static boolean asksToForge(Pod pod) {
+        var spec = pod.getSpec();
+        return Stream.concat(
+                        Stream.concat(
+                                        spec.getInitContainers().stream(),
+                                        spec.getContainers().stream())
+                                .map(Container::getSecurityContext),
+                        spec.getEphemeralContainers().stream()
+                                .map(EphemeralContainer::getSecurityContext))
+                .filter(each ->
+                        each != null
+                                && each.getCapabilities() != null
+                                && !Boolean.TRUE.equals(each.getPrivileged()))
+                .flatMap(each -> each.getCapabilities().getAdd().stream())
+                .anyMatch(name -> FORGING.contains(name.toUpperCase(Locale.ROOT)));
+    }
+
+    /**
+     * Returns why the traffic of a running Pod evades NetworkPolicies, or null.
+     *
+     * @param hasTable whether the kernel has rules, which stay in force if a later write fails
+     */
+    @Nullable String exposure(Pod pod, BooleanSupplier hasTable) {
+        var failure = proxy.failure();
+        var cause = failure == null || hasTable.getAsBoolean() ? bypass() : failure;
+        return cause != null && cache != null && cache.synced() && isolates(pod)
+                ? cause
+                : forgery(pod);
     }
 
     /**
@@ -131,12 +210,17 @@ record NetworkRulesGate(
      * Installs the NetworkPolicy rules for an isolated Pod. Returns the error, or null on success.
      */
     @Nullable String enforce(Pod pod, String address) throws InterruptedException {
-        if (policies == null || !isolates(pod)) {
-            return null;
+        var forgery = forgery(pod);
+        if (forgery != null || policies == null || !isolates(pod)) {
+            return forgery;
         }
         policies.onPodStarting(pod, address);
-        if ((proxy.awaitSync() && proxy.bridgeProblem() == null) || !isolates(pod)) {
+        boolean written = proxy.awaitSync();
+        if (!isolates(pod)) {
             return null;
+        }
+        if (written) {
+            return obstacle();
         }
         return Objects.requireNonNullElse(failure(), NetworkRulesProblem.PENDING).cause();
     }

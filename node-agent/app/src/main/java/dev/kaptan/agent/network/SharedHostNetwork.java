@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * The network state shared by several agents in one JVM. One agent runs the service proxy, which
@@ -21,6 +22,11 @@ public final class SharedHostNetwork {
 
     public void publish(HostNetworkServices started) {
         services.complete(started);
+    }
+
+    /** Runs an action once the services have started. */
+    public void whenStarted(Consumer<HostNetworkServices> action) {
+        var _ = services.thenAccept(action);
     }
 
     /** Returns the host's network services, waiting until the service proxy has started. */

@@ -389,6 +389,9 @@ class HostNetworkTest {
                                 true),
                         (_, _, _) -> {},
                         InstantSource.system());
+        assertThat(policies.allows("198.18.0.7", 80, "default"))
+                .as("before the first sync")
+                .isFalse();
         Map<String, List<NftElementClaim>> claims = new ConcurrentHashMap<>();
         informers
                 .of(NetworkPolicy.class)

@@ -10,6 +10,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.testing.TestApiServer;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.memory.ContainerScript;
@@ -60,6 +61,7 @@ class MissingRulesTest {
 
     private static final class FakeHostScript implements ContainerScript {
         private volatile boolean hasNft;
+        private volatile boolean ownsTables = true;
 
         @Override
         public SimulatedBehavior behavior(ContainerSpec spec) {
@@ -68,7 +70,7 @@ class MissingRulesTest {
 
         @Override
         public ExecResult exec(Container container, List<String> command, byte[] stdin) {
-            return hasNft && command.contains("nft")
+            return hasNft && (command.contains("nft") || (ownsTables && command.contains("sh")))
                     ? new ExecResult(0, new byte[0], new byte[0])
                     : new ExecResult(127, new byte[0], "no such program".getBytes());
         }
@@ -130,6 +132,43 @@ class MissingRulesTest {
             createPolicy(api, agent);
             assertIsolatedPodIsHeldBack(api);
         }
+    }
+
+    @Test
+    void aPodWaitsWhereAFirewallsReloadWouldLiftItsPolicy() throws Exception {
+        host.hasNft = true;
+        host.ownsTables = false;
+        try (var api = new TestApiServer();
+                var agent = start(api, api.url())) {
+            AgentUnderTest.assignPodCidr(api);
+            createPolicy(api, agent);
+            assertIsolatedPodIsHeldBack(api);
+            assertThat(api.messages("NetworkPolicyNotEnforced"))
+                    .allMatch(each -> each.contains("reload"));
+        }
+    }
+
+    @Test
+    void aLaterPolicyThatCannotBeEnforcedStopsThePodsThatItSelects() throws Exception {
+        try (var api = new TestApiServer();
+                var agent = start(api, api.url())) {
+            AgentUnderTest.assignPodCidr(api);
+            api.create(labelled("open", "false"));
+            api.create(labelled("isolated", "true"));
+            Polling.await(TIMEOUT).until(() -> hasContainer("open") && hasContainer("isolated"));
+
+            createPolicy(api, agent);
+
+            Polling.await(TIMEOUT).until(() -> !hasContainer("isolated"));
+            assertThat(hasContainer("open")).isTrue();
+        }
+    }
+
+    private boolean hasContainer(String pod) {
+        return runtime.containers().stream()
+                .anyMatch(each ->
+                        each.pod().name().equals(pod)
+                                && each.state() instanceof ContainerState.Running);
     }
 
     private static void createPolicy(TestApiServer api, AgentUnderTest agent)

@@ -80,6 +80,7 @@ public final class ContainerStarter {
      * Ensures that the image is present, then creates and starts the container.
      *
      * @param target the ID of the container whose process namespace to join, or null
+     * @param rawSockets whether the container keeps that default capability
      * @throws ContainerStartException with the reason for the container's Waiting state
      */
     void start(
@@ -87,7 +88,8 @@ public final class ContainerStarter {
             PodContainer container,
             PodAction.StartContainer step,
             Sandbox sandbox,
-            @Nullable String target) {
+            @Nullable String target,
+            boolean rawSockets) {
         var image =
                 ensureImage(
                         pod,
@@ -106,7 +108,8 @@ public final class ContainerStarter {
         }
         var spec = specOf(pod, container, step, sandbox, image).sharingProcessesOf(target);
         reportUnenforcedLimits(pod, container, spec.resources());
-        var id = create(pod, container, sandbox, spec);
+        var id =
+                create(pod, container, sandbox, rawSockets ? spec : spec.withoutDefault("NET_RAW"));
         boolean named = minor.getAsInt() < 35; // since then, the events of all containers aggregate
         events.normal(
                 pod,

@@ -287,7 +287,8 @@ public final class PodActionExecutor {
             for (var omission : host.writeManagedFiles(pod, sandbox)) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
-            starter.start(pod, container, start, sandbox, target(pod, name, observed));
+            boolean raw = PodAccessors.usesHostNetwork(pod) || !network.get().forbidsRawSockets();
+            starter.start(pod, container, start, sandbox, target(pod, name, observed), raw);
             workerState.recordStart(name);
         } catch (ContainerStartException e) {
             workerState.recordStartFailure(name, e, clock.instant());
@@ -321,7 +322,7 @@ public final class PodActionExecutor {
         var failure = network.get().enforcePolicies(pod, address);
         if (failure != null) {
             var message =
-                    "a NetworkPolicy selects this Pod, and the node cannot enforce it: " + failure;
+                    "a NetworkPolicy concerns this Pod, and the node cannot enforce it: " + failure;
             events.warning(pod, container, NOT_ENFORCED, message);
             throw new ContainerStartException(NOT_ENFORCED, message);
         }

@@ -37,6 +37,14 @@ public interface PodNetworkRules {
     /** Begins {@link #bindAddresses} in the background, so that it overlaps with other work. */
     default void beginBinding(Sandbox sandbox) {}
 
+    /**
+     * Returns whether containers on the Pod network must lack the default capability to send with
+     * any address, because {@link #bindAddresses} cannot restrict them.
+     */
+    default boolean forbidsRawSockets() {
+        return false;
+    }
+
     /** Installs the rules for a Pod that has an IP address but no containers yet. */
     void admit(Pod pod, String address);
 

@@ -89,6 +89,9 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
 
     private volatile Runnable wake = () -> {};
 
+    /** False until the planner has the policies that existed when the agent started. */
+    private volatile boolean planned;
+
     /** Computes the nftables rules for the policies. Updated only by the service proxy's thread. */
     private PolicyPlanner planner;
 
@@ -244,8 +247,11 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
      * @param namespace the namespace that chose the server, or empty
      */
     public boolean allows(String server, int port, String namespace) {
-        if (policies.store().size() == 0) {
+        if (policies.synced() && policies.store().size() == 0) {
             return true;
+        }
+        if (!planned) {
+            return false;
         }
         var key = new PodPort(server, port, namespace);
         var known = proxyVerdicts.get(key);
@@ -273,6 +279,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     @Override
     public synchronized Map<String, List<NftElementClaim>> drainChanges() {
         proxyVerdicts.clear();
+        planned = true;
         var watched = policyInformers;
         if (watched == null || !watched.synced()) {
             return Map.of();

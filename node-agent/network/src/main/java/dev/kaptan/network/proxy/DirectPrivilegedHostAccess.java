@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs operations directly on this host, in the calling thread's network namespace. */
@@ -41,7 +43,14 @@ public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
                         .orElseThrow(
                                 () -> new IOException("the program " + name + " is not installed"));
         return Program.of(
-                Stream.concat(Stream.of(program.toString()), command.stream().skip(1)).toList());
+                        Stream.concat(Stream.of(program.toString()), command.stream().skip(1))
+                                .toList())
+                .environment(
+                        Map.of(
+                                "PATH",
+                                directories.stream()
+                                        .map(Path::toString)
+                                        .collect(Collectors.joining(":"))));
     }
 
     @Override

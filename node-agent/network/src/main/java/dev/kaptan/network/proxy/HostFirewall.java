@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
  */
 public record HostFirewall(PrivilegedHostAccess host, String table, String podNetwork) {
 
-    /** The mark on packets of Pods and local nodes, and on those of the cluster to them. */
+    /**
+     * The mark on packets of Pods and local nodes, and on those of the cluster to them. Those to
+     * the host get it only for the cluster's own ports.
+     */
     static final String MARK = "0x400";
 
     private static final List<String> IPTABLES_CHAINS = List.of("INPUT", "FORWARD", "OUTPUT");

@@ -2,6 +2,7 @@ package dev.kaptan.network.proxy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * An HTTP proxy on this host (Ingress or Gateway) that receives the traffic of a Service with no
@@ -25,13 +26,22 @@ public record HostProxyEndpoint(Map<Integer, Integer> ports, Map<Integer, Intege
 
     /**
      * Returns the claims that add the proxy's ports to the {@code http_proxies} nftables set.
-     * NetworkPolicies see those ports as the Pod of an ingress controller.
+     * NetworkPolicies see those ports as the Pod of an ingress controller. The UDP ports only pass
+     * the firewall.
      */
     List<NftElementClaim> claims(String bridgeAddress) {
-        return ports.values().stream()
-                .map(port ->
-                        NftElementClaim.shared(
-                                NftElement.of("http_proxies", bridgeAddress + " . tcp . " + port)))
+        return Stream.concat(
+                        ports.values().stream()
+                                .map(port ->
+                                        NftElement.of(
+                                                "http_proxies",
+                                                bridgeAddress + " . tcp . " + port)),
+                        udpPorts.values().stream()
+                                .map(port ->
+                                        NftElement.of(
+                                                HostFirewallPorts.ENDPOINTS,
+                                                bridgeAddress + " . udp . " + port)))
+                .map(NftElementClaim::shared)
                 .toList();
     }
 }

@@ -34,7 +34,7 @@ record NftBaseChains(ProxySettings settings) {
             """
             chain lead {
               ip daddr . ip protocol . th dport @listening return
-              ip daddr . ip protocol . th dport @guarded ip daddr . ct protocol . th dport . ip saddr != @allowed drop
+              ip daddr . ip protocol . th dport @guarded ip daddr . ct protocol . th dport . ct original ip saddr != @allowed drop
               ip daddr . ip protocol . th dport vmap @services
               fib daddr type local ip protocol . th dport vmap @node_port_services
             }
@@ -203,7 +203,8 @@ record NftBaseChains(ProxySettings settings) {
     /**
      * The chains that mark the cluster's traffic for the {@link HostFirewall}. They run after DNAT
      * and before the priority of firewalls. Other hosts' new connections stay unmarked, unless they
-     * are nodes. The first rule spares established connections the route lookup.
+     * are nodes, and so do those to a port of the host that is not the cluster's. The first rule
+     * spares established connections the route lookup.
      *
      * <p>Format arguments: the statement that marks, {@link #INTERNAL} and {@link
      * NftSyntax#FROM_OTHER_NODE}.
@@ -216,7 +217,12 @@ record NftBaseChains(ProxySettings settings) {
             }
             chain mark_input {
               type filter hook input priority -80
-              jump mark_internal
+              ct state established,related goto mark_internal
+              ip6 hoplimit 255 icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } goto mark_internal
+              ip protocol . th dport @open_ports goto mark_internal
+              ip daddr . ip protocol . th dport @open_endpoints goto mark_internal
+              ip daddr . ip protocol . th dport @dns_server goto mark_internal
+              ip daddr . ip protocol . th dport @http_proxies goto mark_internal
             }
             chain mark_forward {
               type filter hook forward priority -80

@@ -180,6 +180,8 @@ final class NftScriptWriter {
         set listening { type ipv4_addr . inet_proto . inet_service; }
         set dns_server { type ipv4_addr . inet_proto . inet_service; }
         set http_proxies { type ipv4_addr . inet_proto . inet_service; }
+        set open_ports { type inet_proto . inet_service; }
+        set open_endpoints { type ipv4_addr . inet_proto . inet_service; }
         map aliases { type ipv4_addr . inet_proto . inet_service : ipv4_addr; }
         map host_ports { type inet_proto . inet_service : ipv4_addr . inet_service; }
         map bound_host_ports { type ipv4_addr . inet_proto . inet_service : ipv4_addr . inet_service; }

@@ -95,7 +95,8 @@ public final class NftTableProbe implements AutoCloseable {
         }
     }
 
-    boolean isDropped() {
+    /** Returns whether the table exists. */
+    public boolean isDropped() {
         try {
             channel.send(ByteBuffer.allocate(Integer.BYTES).putInt(0, payload), target);
             return false;

@@ -80,6 +80,7 @@ final class NftTableSyncer {
         written = false;
         var everything = desiredRules.fullTransaction();
         var clients = affinityEntries();
+        onRewrite.run(); // also first, because the policies rely on what it restores
         try {
             replaceAll(everything, clients);
         } catch (IOException e) {

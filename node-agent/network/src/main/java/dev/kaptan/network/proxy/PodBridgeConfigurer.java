@@ -28,8 +28,8 @@ final class PodBridgeConfigurer {
     private static final String RULE_WITH_MODULE =
             "iptables -w %s FORWARD -m physdev --physdev-is-bridged";
 
-    private static final String NO_MODULE =
-            "traffic between Pods bypasses the rules: sudo modprobe br_netfilter";
+    private static final String BYPASS = "traffic between Pods bypasses the rules: ";
+    private static final String NO_MODULE = BYPASS + "sudo modprobe br_netfilter";
 
     /**
      * The values that {@code proxy_delay} may show after it is set to 1, because the kernel rounds
@@ -84,6 +84,11 @@ final class PodBridgeConfigurer {
         boolean changed = !found.equals(bridges);
         bridges = Set.copyOf(found);
         return changed;
+    }
+
+    /** Returns the bridges that {@link #prepare} has found. */
+    Set<String> names() {
+        return bridges;
     }
 
     /** Returns the rules for the bridges that {@link #prepare} has found. */
@@ -148,15 +153,36 @@ final class PodBridgeConfigurer {
         }
     }
 
-    /** Returns what the user must do if br_netfilter could not be loaded, or null. */
+    /** Returns what the user must do if br_netfilter could not be loaded or enabled, or null. */
     @Nullable String problem() {
         var directory = settings.resolve("bridge");
+        for (var program : List.of("iptables", "ip6tables")) {
+            var global = directory.resolve("bridge-nf-call-" + program);
+            if (!failedSettings.isEmpty()
+                    && isOff(global)
+                    && bridges.stream()
+                            .anyMatch(name ->
+                                    isOff(
+                                            interfaces
+                                                    .resolve(name)
+                                                    .resolve("bridge/nf_call_" + program)))) {
+                return BYPASS + "sudo sysctl net.bridge." + global.getFileName() + "=1";
+            }
+        }
         // Before Linux 5.3, only the host's network namespace has the directory.
         return failedSettings.contains(directory)
                         && !Files.isDirectory(directory)
                         && !Files.isDirectory(Path.of("/sys/module/br_netfilter"))
                 ? NO_MODULE
                 : null;
+    }
+
+    private static boolean isOff(Path flag) {
+        try {
+            return Files.readString(flag).strip().equals("0");
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     private static List<Path> ports(Path directory) throws IOException {

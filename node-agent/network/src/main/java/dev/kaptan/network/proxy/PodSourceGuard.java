@@ -71,8 +71,8 @@ public final class PodSourceGuard {
     private final Set<Integer> written = new HashSet<>();
 
     private boolean current;
-    private boolean supported;
-    private boolean warned;
+    private volatile boolean supported;
+    private volatile boolean warned;
 
     /**
      * @param serviceTable the name of the cluster's nftables table
@@ -139,6 +139,11 @@ public final class PodSourceGuard {
             }
             return null;
         }
+    }
+
+    /** Returns whether {@link #bind} has found that this host cannot filter its bridges. */
+    public boolean isUnsupported() {
+        return warned && !supported;
     }
 
     private synchronized boolean canFilter() throws IOException, InterruptedException {
@@ -257,8 +262,8 @@ public final class PodSourceGuard {
             } else if (!warned) {
                 warned = true;
                 LOG.warn(
-                        "Pods can evade NetworkPolicies with the addresses of others, because"
-                                + " nftables cannot filter this host's bridges: {}",
+                        "Containers start without NET_RAW, so that they cannot forge addresses,"
+                                + " because nftables cannot filter this host's bridges: {}",
                         e.getMessage());
             }
             return;

@@ -3,6 +3,7 @@ package dev.kaptan.network.proxy;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.kaptan.client.meta.LoadBalancerSourceRanges;
 import dev.kaptan.client.meta.ObjectClaims;
 import dev.kaptan.helpers.net.AddressClaims;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -157,16 +158,18 @@ final class ServicePortReader {
                             () -> truncated.set(true));
             var all = orHostServer(own, port, addresses, server);
             var protocol = ServiceEndpoints.protocol(port.getProtocol());
-            var onHost = hostPorts.addressesOf(ObjectKey.of(service), protocol, port.getPort());
+            var frontends =
+                    externalFrontends.with(
+                            hostPorts.addressesOf(ObjectKey.of(service), protocol, port.getPort()));
             ports.add(
                     new ServicePortInfo(
                             protocol,
                             port.getPort(),
                             requireNonNullElse(port.getNodePort(), 0),
                             addresses,
-                            Stream.concat(externalFrontends.external().stream(), onHost).toList(),
-                            externalFrontends.balancers(),
-                            externalFrontends.sourceRanges(),
+                            frontends.external(),
+                            frontends.balancers(),
+                            frontends.sourceRanges(),
                             LOCAL.equals(spec.getInternalTrafficPolicy()),
                             LOCAL.equals(spec.getExternalTrafficPolicy()),
                             affinity(spec),
@@ -183,7 +186,21 @@ final class ServicePortReader {
 
     /** A Service's external IPs, load balancer IPs and source ranges. */
     private record ExternalFrontends(
-            List<String> external, List<String> balancers, List<String> sourceRanges) {}
+            List<String> external, List<String> balancers, List<String> sourceRanges) {
+
+        /** Adds the host's addresses at which a proxy is published, under its source ranges. */
+        ExternalFrontends with(Stream<String> onHost) {
+            return sourceRanges.isEmpty()
+                    ? new ExternalFrontends(
+                            Stream.concat(external.stream(), onHost).toList(),
+                            balancers,
+                            sourceRanges)
+                    : new ExternalFrontends(
+                            external,
+                            Stream.concat(balancers.stream(), onHost).toList(),
+                            sourceRanges);
+        }
+    }
 
     /**
      * Returns the external addresses that fit within the {@link ServiceLimits}. Load balancer IPs
@@ -192,9 +209,7 @@ final class ServicePortReader {
     private ExternalFrontends externalFrontends(
             Service service, ServiceLimits limits, Consumer<String> warnings) {
         var spec = service.getSpec();
-        var ranges =
-                List.copyOf(
-                        requireNonNullElse(spec.getLoadBalancerSourceRanges(), List.<String>of()));
+        var ranges = LoadBalancerSourceRanges.of(service);
         var allBalancers = balancer(service);
         var allExternal = external.allowed(addresses(spec.getExternalIPs(), null));
         int each = 1 + ranges.size();

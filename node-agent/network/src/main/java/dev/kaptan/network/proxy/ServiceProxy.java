@@ -165,6 +165,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         new ServiceCidrRouteInstaller(host, podNetwork, serviceNetworks).remove();
         new PodRouteGuard(host, podNetwork).remove();
         new HostFirewall(host, table, podNetwork).remove();
+        ReloadGuard.remove(host, table, IpFamily.of(podNetwork));
         host.runNft(NftSyntax.deleteTables(table));
     }
 
@@ -279,6 +280,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         }
         try {
             rules.write();
+            extraRules.afterWrite(bridge.names());
             rulesWritten = true;
             relayed.disable(); // for good, because the rules stay in force if a later write fails
             routing.ensure();
@@ -337,7 +339,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         return syncs.await(round, WRITE_WAIT_TIMEOUT) && rulesWritten;
     }
 
-    /** Sets what to run after each write of the whole table, as after a firewall reload. */
+    /** Sets what to run around each write of the whole table, as after a firewall reload. */
     public void onRewrite(Runnable action) {
         rules.onRewrite(action);
     }

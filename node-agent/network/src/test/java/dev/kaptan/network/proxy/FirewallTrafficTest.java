@@ -25,6 +25,7 @@ import java.util.Set;
 class FirewallTrafficTest {
 
     private static final String PODS = "10.211.0.0/16";
+    private static final int PRIVATE_PORT = 5432;
     private static final PrivilegedHostAccess HOST = new DirectPrivilegedHostAccess();
 
     /** Each passes neighbor discovery, as every firewall must. */
@@ -65,6 +66,7 @@ class FirewallTrafficTest {
     @BeforeParameterizedClassInvocation
     static void setUp(TestFamily family) throws Exception {
         network = new TestNetwork(family);
+        network.serve(network.node, "private", PRIVATE_PORT);
     }
 
     @AfterParameterizedClassInvocation
@@ -94,6 +96,22 @@ class FirewallTrafficTest {
                         new ProxySettings(
                                 "kaptan", PODS, "10.96.0.0/16", null, Set.of("node"), null, true));
         var table = new NftTableSyncer(new NftScriptWriter(settings), HOST, new NetlinkConntrack());
+        table.replace(
+                "port",
+                List.of(
+                        NftElementClaim.shared(
+                                NftElement.of(
+                                        HostFirewallPorts.PORTS,
+                                        "tcp . " + TestNetwork.TARGET_PORT))));
+        table.replace(
+                "endpoint",
+                List.of(
+                        NftElementClaim.shared(
+                                NftElement.of(
+                                        HostFirewallPorts.ENDPOINTS,
+                                        family.of(TestNetwork.NODE)
+                                                + " . tcp . "
+                                                + PRIVATE_PORT))));
         network.node.call(() -> {
             table.write();
             return null;
@@ -108,6 +126,12 @@ class FirewallTrafficTest {
 
         assertThat(ruleset()).isEqualTo(opened);
         assertThat(request(pod, TestNetwork.BRIDGE)).startsWith("n1");
+        assertThat(pod.request("tcp", TestNetwork.NODE, PRIVATE_PORT)).startsWith("private");
+        assertThat(
+                        new EchoClient(network.pod, null, 100)
+                                .request("tcp", TestNetwork.BRIDGE, PRIVATE_PORT))
+                .as("a server that is not the cluster's")
+                .isEqualTo(EchoClient.TIME_OUT);
         assertThat(request(pod, "10.211.1.11")).startsWith("r1");
         assertThat(request(new EchoClient(network.node, null), "10.211.0.11")).startsWith("p1");
         var neighbor = new EchoClient(network.outside, null, 100);

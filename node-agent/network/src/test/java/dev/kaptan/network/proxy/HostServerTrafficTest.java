@@ -14,6 +14,8 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
@@ -131,6 +133,62 @@ class HostServerTrafficTest {
         route(8002);
 
         assertThat(response.get()).startsWith("restarted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, 192.168.77.100", "192.168.77.100, 127.0.0.1"})
+    void theSourceRangesOfAProxyHoldAtTheAddressesOfTheHost(String admitted, String excluded)
+            throws Exception {
+        var open =
+                family.of(
+                        new ProxySettings(
+                                "kaptan",
+                                "10.211.0.0/16",
+                                "10.96.0.0/16",
+                                null,
+                                Set.of("node"),
+                                null,
+                                true));
+        var ingress = service("ingress", INGRESS, 80);
+        ingress.getMetadata()
+                .setAnnotations(
+                        Map.of(
+                                "service.beta.kubernetes.io/load-balancer-source-ranges",
+                                family.of(admitted) + family.ipFamily().select("/32", "/128")));
+        var reader = new ServicePortReader(open, () -> "");
+        reader.hostPorts().advertise(family.of(TestNetwork.NODE));
+        reader.setHostProxy(
+                ObjectKey.of(ingress), new HostProxyEndpoint(Map.of(80, TestNetwork.TARGET_PORT)));
+        var table =
+                new NftTableSyncer(
+                        new NftScriptWriter(open),
+                        new DirectPrivilegedHostAccess(),
+                        new NetlinkConntrack());
+        network.node.sh("nft flush ruleset");
+        network.node.call(() -> {
+            reader.allocateHostPorts(_ -> ingress, Set.of());
+            table.replace(
+                    "ingress",
+                    ServiceRulePlanner.of(
+                            reader.of(ingress, List.of(), _ -> {}), AddressClaims.of(null, null)));
+            table.write();
+            return null;
+        });
+        var clients =
+                Map.of(
+                        "127.0.0.1",
+                        new EchoClient(network.node, null),
+                        "192.168.77.100",
+                        new EchoClient(network.outside, "192.168.77.100"));
+        var targets = Map.of("127.0.0.1", "127.0.0.1", "192.168.77.100", TestNetwork.NODE);
+
+        assertThat(clients.get(admitted).request("tcp", targets.get(admitted), 80))
+                .startsWith("n1");
+        assertThat(
+                        clients.get(excluded)
+                                .withShortTimeout()
+                                .request("tcp", targets.get(excluded), 80))
+                .isEqualTo(EchoClient.TIME_OUT);
     }
 
     @Test

@@ -232,8 +232,10 @@ class PodSourceTrafficTest {
                         });
         flushRules();
         bind(guard, P1);
+        assertThat(guard.isUnsupported()).isTrue();
         failing.set(false);
         bind(guard, POD);
+        assertThat(guard.isUnsupported()).isFalse();
 
         failing.set(true);
         assertThatThrownBy(() ->
