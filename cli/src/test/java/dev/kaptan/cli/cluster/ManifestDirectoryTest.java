@@ -103,6 +103,7 @@ class ManifestDirectoryTest {
         }
         assertThat(choice().createReconciler(null, cluster::openAdminClient)).isNull();
         assertThat(value("team", "three")).isEqualTo("1");
+        client().namespaces().withName("team").delete(); // the other tests would report it
     }
 
     @Test
@@ -183,7 +184,7 @@ class ManifestDirectoryTest {
     }
 
     @Test
-    void crdsServeTheirObjectsAndClusterScopedObjectsArePruned() throws Exception {
+    void namespacesAndCrdsStayInTheReportUntilTheUserDeletesThem() throws Exception {
         write(
                 "crd.yaml",
                 """
@@ -221,20 +222,33 @@ class ManifestDirectoryTest {
             TestCluster.await(
                     "a report of no objects",
                     this::reported,
-                    List.of("0 objects from " + folder)::equals);
+                    all -> all.getFirst().startsWith("0 objects"));
+            assertThat(reported())
+                    .containsExactly(
+                            "0 objects from " + folder,
+                            "role.yaml: kept Namespace harbour, which is in no file but holds data;"
+                                    + " delete it with kubectl",
+                            "crd.yaml: kept CustomResourceDefinition boats.example.com, which is in"
+                                    + " no file but holds data; delete it with kubectl");
             assertThat(client().rbac().clusterRoles().withName("rower").get()).isNull();
-            assertThat(exists("harbour")).isFalse();
+            assertThat(
+                            client().genericKubernetesResources("example.com/v1", "Boat")
+                                    .list()
+                                    .getItems())
+                    .isEmpty();
+            assertThat(exists("harbour")).isTrue();
             assertThat(exists("taken-over")).isTrue();
+
+            client().namespaces().withName("harbour").delete();
+            client().apiextensions()
+                    .v1()
+                    .customResourceDefinitions()
+                    .withName("boats.example.com")
+                    .delete();
             TestCluster.await(
-                    "the end of the definition",
-                    () ->
-                            client().apiextensions()
-                                            .v1()
-                                            .customResourceDefinitions()
-                                            .withName("boats.example.com")
-                                            .get()
-                                    == null,
-                    gone -> gone);
+                    "a report without them",
+                    this::reported,
+                    List.of("0 objects from " + folder)::equals);
         }
     }
 

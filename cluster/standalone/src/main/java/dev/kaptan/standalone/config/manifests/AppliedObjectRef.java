@@ -56,6 +56,19 @@ record AppliedObjectRef(
         return String.join(" ", group, kind, namespace, name);
     }
 
+    boolean differsOnlyInNamespace(AppliedObjectRef other) {
+        return name.equals(other.name)
+                && identity()
+                        .equals(
+                                new AppliedObjectRef(
+                                                other.apiVersion,
+                                                other.kind,
+                                                namespace,
+                                                other.name,
+                                                file)
+                                        .identity());
+    }
+
     /**
      * Returns the objects to prune, most recently applied first.
      *

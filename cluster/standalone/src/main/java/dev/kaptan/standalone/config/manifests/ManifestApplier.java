@@ -7,13 +7,9 @@ import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.ObjectIsolation;
 
-import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +48,7 @@ final class ManifestApplier {
 
     private final Map<String, List<String>> problems = new TreeMap<>();
     private final Set<String> unreadable = new LinkedHashSet<>();
+    private final Map<AppliedObjectRef, String> kept = new LinkedHashMap<>();
 
     /** Reports an unexpected failure, such as the client's for a malformed object, on its file. */
     private final ObjectIsolation<String> isolation =
@@ -68,8 +65,10 @@ final class ManifestApplier {
      *
      * @param objects the number of objects in the files
      * @param problems the errors by file, each prefixed with file and line
+     * @param kept a line about each object that is in no file, but holds data
      */
-    record Result(int objects, Map<String, List<String>> problems) {}
+    record Result(
+            int objects, Map<String, List<String>> problems, Map<AppliedObjectRef, String> kept) {}
 
     /**
      * Applies the objects of the changed files, and prunes objects that are no longer in any file.
@@ -92,7 +91,8 @@ final class ManifestApplier {
             }
         });
         manifestApplier.run(new ManifestInventory(client, node), changed);
-        return new Result(manifestApplier.desired.size(), manifestApplier.problems);
+        return new Result(
+                manifestApplier.desired.size(), manifestApplier.problems, manifestApplier.kept);
     }
 
     private void read(String file) {
@@ -144,9 +144,11 @@ final class ManifestApplier {
         pending.keySet().removeIf(object -> !changed.contains(object.file()));
         applyAll(pending);
         var after = new LinkedHashSet<>(desired.keySet());
+        var pruner = new ManifestPruner(client);
         obsolete.stream()
                 .filter(each ->
-                        !Boolean.TRUE.equals(isolation.call(each.file(), () -> delete(each))))
+                        !Boolean.TRUE.equals(
+                                isolation.call(each.file(), () -> prune(pruner, each, wanted))))
                 .forEach(after::add);
         before.stream().filter(each -> unreadable.contains(each.file())).forEach(after::add);
         if (!after.equals(all)) {
@@ -197,49 +199,15 @@ final class ManifestApplier {
         manifest.apply(client, AppliedObjectRef.namespace(object), FIELD_MANAGER);
     }
 
-    /**
-     * Returns a client for the object, or null if its kind is no longer served because the CRD was
-     * deleted.
-     */
-    private @Nullable Resource<GenericKubernetesResource> find(AppliedObjectRef applied) {
-        var version = applied.apiVersion();
-        var served = client.getApiResources(version);
-        var kind =
-                served == null
-                        ? null
-                        : served.getResources().stream()
-                                .filter(each -> each.getKind().equals(applied.kind()))
-                                .filter(each -> !each.getName().contains("/"))
-                                .findFirst()
-                                .orElse(null);
-        if (kind == null) {
-            return null;
-        }
-        var all =
-                client.genericKubernetesResources(
-                        ResourceDefinitionContext.fromApiResource(version, kind));
-        return Boolean.TRUE.equals(kind.getNamespaced())
-                ? all.inNamespace(applied.namespace()).withName(applied.name())
-                : all.withName(applied.name());
-    }
-
-    /**
-     * Deletes the object, unless a user has replaced it with their own.
-     *
-     * @return false if the server rejects the deletion
-     */
-    private boolean delete(AppliedObjectRef applied) {
+    /** Returns false if the object holds data, or the server rejects its deletion. */
+    private boolean prune(
+            ManifestPruner pruner, AppliedObjectRef applied, List<AppliedObjectRef> wanted) {
         try {
-            var target = find(applied);
-            var now = target == null ? null : target.get();
-            boolean ours =
-                    now != null
-                            && now.getMetadata().getManagedFields().stream()
-                                    .anyMatch(each -> FIELD_MANAGER.equals(each.getManager()));
-            if (target != null && ours) {
-                target.withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
+            var note = pruner.prune(applied, wanted);
+            if (note != null) {
+                kept.put(applied, note);
             }
-            return true;
+            return note == null;
         } catch (KubernetesClientException rejection) {
             problem(
                     applied.file(),

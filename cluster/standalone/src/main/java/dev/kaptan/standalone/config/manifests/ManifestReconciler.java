@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class ManifestReconciler implements AutoCloseable {
     private static final Backoff RETRIES =
             Backoff.exponential(Duration.ofSeconds(5), Duration.ofMinutes(5));
 
+    /** Bounds the requests of an idle cluster that has kept many objects. */
+    private static final int KEPT_CHECKS_PER_POLL = 5;
+
     private final Supplier<KubernetesClient> clients;
     private final ManifestDirectory manifestDirectory;
     private final @Nullable String node;
@@ -46,6 +50,7 @@ public final class ManifestReconciler implements AutoCloseable {
 
     private Map<String, FileVersion> applied = Map.of();
     private Set<String> failedFiles = Set.of();
+    private List<AppliedObjectRef> kept = new ArrayList<>();
     private List<String> lastReport = List.of();
     private int failures;
     private Instant nextRetry = Instant.MAX;
@@ -123,7 +128,8 @@ public final class ManifestReconciler implements AutoCloseable {
             boolean again = !clock.instant().isBefore(nextRetry);
             if (settled && files.isEmpty()) {
                 keepObjects("has no manifests");
-            } else if (settled && (first || again || !files.equals(applied))) {
+            } else if (settled
+                    && (first || again || !files.equals(applied) || isKeptObjectGone(api))) {
                 applyChanged(api, files);
             }
         } catch (IOException e) {
@@ -136,6 +142,13 @@ public final class ManifestReconciler implements AutoCloseable {
                     List.of("%s cannot be applied: %s".formatted(manifestDirectory.root(), e)));
             retryLater();
         }
+    }
+
+    /** Checks some of the kept objects, and others at the next poll. */
+    private boolean isKeptObjectGone(KubernetesClient api) {
+        Collections.rotate(kept, KEPT_CHECKS_PER_POLL);
+        var pruner = new ManifestPruner(api);
+        return !kept.stream().limit(KEPT_CHECKS_PER_POLL).allMatch(pruner::remains);
     }
 
     /**
@@ -164,6 +177,7 @@ public final class ManifestReconciler implements AutoCloseable {
         failedFiles = Set.copyOf(changed); // they count as failed if the pass throws
         var result = ManifestApplier.of(api, manifestDirectory, node, files.keySet(), changed);
         failedFiles = Set.copyOf(result.problems().keySet());
+        kept = new ArrayList<>(result.kept().keySet());
         if (failedFiles.isEmpty()) {
             nextRetry = Instant.MAX;
         } else {
@@ -172,6 +186,7 @@ public final class ManifestReconciler implements AutoCloseable {
         var lines = new ArrayList<String>();
         lines.add("%d objects from %s".formatted(result.objects(), manifestDirectory.root()));
         result.problems().values().forEach(lines::addAll);
+        lines.addAll(result.kept().values());
         publishReport(lines);
     }
 
