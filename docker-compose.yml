@@ -68,7 +68,7 @@ services:
     networks:
       default: {ipv4_address: 10.245.254.9}
       store:
-    volumes: [gateway-keys:/keys:ro, single-sign-on:/single-sign-on:ro]
+    volumes: [gateway-keys:/keys:ro, gateway:/var/lib/kaptan, single-sign-on:/single-sign-on:ro]
 
   # Exits when the API and the node are ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
   ready:
@@ -232,4 +232,5 @@ volumes:
   monitoring-login:
   prometheus:
   state:
+  gateway:
   node-1:

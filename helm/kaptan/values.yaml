@@ -38,6 +38,9 @@ state:
   extraVolumes: []
   extraVolumeMounts: []
 
+# Allows an upgrade to another kind of store. Set it after kaptan migrate-state.
+storeMigrated: false
+
 # With endpoints such as https://HOST:2379, the API servers use that etcd, and the chart installs no store.
 externalEtcd:
   endpoints: []

@@ -38,6 +38,14 @@
 {{- fail "the NetworkPolicies would block the ServiceMonitor: list the Pods of Prometheus in networkPolicy.metricsClients" }}
 {{- end }}
 {{- $store := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-state" $.Release.Name) }}
+{{- if and (lookup "apps/v1" "Deployment" $.Release.Namespace (printf "%s-gateway" $.Release.Name)) (not .storeMigrated) }}
+{{- $had := "an external etcd" }}
+{{- with $store }}{{ $had = ternary "PostgreSQL" "its own store" (empty .spec.volumeClaimTemplates) }}{{ end }}
+{{- $gets := ternary (ternary "its own store" "PostgreSQL" (empty .state.postgresql.url)) "an external etcd" (empty .externalEtcd.endpoints) }}
+{{- if ne $had $gets }}
+{{- fail (printf "the cluster's objects are in %s, and would be lost on %s: copy them with kaptan migrate-state, and set storeMigrated=true" $had $gets) }}
+{{- end }}
+{{- end }}
 {{- if and $store $store.spec.volumeClaimTemplates }}
 {{- $members := int $store.spec.replicas }}
 {{- if ne $members (int .state.replicas) }}

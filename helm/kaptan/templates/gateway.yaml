@@ -86,6 +86,7 @@ spec:
         - --kaptan.gateway.store.certificate=/keys/apiserver-etcd-client.crt
         - --kaptan.gateway.store.key=/keys/apiserver-etcd-client.key
         {{- end }}
+        - --kaptan.gateway.store-id-file=/keys/store-id
         - --kaptan.gateway.tls.certificate=/keys/apiserver.crt
         - --kaptan.gateway.tls.key=/keys/apiserver.key
         - --kaptan.gateway.tls.client-ca=/keys/ca.crt

@@ -1,5 +1,5 @@
 # Creates the certificates, and on each upgrade renews those that expire within a month. The CAs are kept after an uninstall in the Secret
-# {{ .Release.Name }}-pki, like the store's volumes.
+# {{ .Release.Name }}-pki, like the store's volumes. So is the identity of the store, for which the first Job waits.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -6,6 +6,7 @@ kaptan:
     advertise-address: 10.245.254.9
     service-cidr: 10.128.0.0/16
     encryption-provider-config: /keys/encryption.yaml
+    store-id-file: /var/lib/kaptan/store-id
     token-file: /keys/tokens.csv
     service-account:
       signing-key: /keys/sa.key

@@ -11,6 +11,8 @@ import dev.kaptan.api.engine.server.RequestLimits;
 import dev.kaptan.api.engine.server.authentication.AccessListeners;
 import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.storage.identity.VerifiedStore;
 import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.gateway.engine.AdvertiseAddressResolver;
 import dev.kaptan.gateway.engine.EngineStarter;
@@ -70,8 +72,21 @@ public final class Gateway implements AutoCloseable {
         var tokens = security.tokens(context.providers());
         var backends = new GatewayBackends(properties, context.local().endpoints());
         var keys = keys(properties.serviceAccount());
-        var config = engineConfig(tokens, keys, backends);
-        engine = cleanups.own(new EngineStarter(port -> factory.start(config.apply(port))));
+        var values = security.storedValues();
+        var store =
+                new VerifiedStore(
+                        context.store(),
+                        values,
+                        properties.storeIdFile(),
+                        properties.store().location());
+        cleanups.add(store::recordRevision);
+        var config = engineConfig(store, values, tokens, keys, backends);
+        engine =
+                cleanups.own(
+                        new EngineStarter(port -> {
+                            store.verify();
+                            return factory.start(config.apply(port));
+                        }));
         var listeners = new AccessListeners(context.plugins());
         var authenticator =
                 tokens.authenticator(engine, tls.clientAuthorities(), listeners, Clock.systemUTC());
@@ -118,14 +133,15 @@ public final class Gateway implements AutoCloseable {
 
     /** Reads all files now, so that an invalid one stops the start. The argument is the port. */
     private IntFunction<ApiServerConfig> engineConfig(
+            KeyValueStore store,
+            ValueTransformer values,
             AuthenticatorConfig tokens,
             ApiServerConfig.ServiceAccountKeys keys,
             GatewayBackends backends) {
         var access = new ApiServerConfig.Security(keys, tokens.all(), security.authorizer());
-        var values = security.storedValues();
         var storage =
                 new ApiServerConfig.Storage(
-                        context.store(),
+                        store,
                         context.traceEndpoint() == null
                                 ? values
                                 : new PodCapturingValueTransformer(values));

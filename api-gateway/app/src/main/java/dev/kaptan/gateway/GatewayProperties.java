@@ -23,11 +23,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The configuration properties of the API gateway.
  *
  * @param listen the address of the HTTPS server; port 0 picks a free port
+ * @param storeIdFile the file in which the gateway remembers its store, so that it refuses an empty
+ *     or another one after a restart
  * @param encryptionProviderConfig upstream's {@code EncryptionConfiguration} file, shared by all
  *     gateways that use the same store and reloaded at runtime. If absent, objects are stored
  *     unencrypted
@@ -64,6 +67,7 @@ public record GatewayProperties(
         @Nullable Kubelet kubelet,
         @Nullable FrontProxy frontProxy,
         @Nullable Path encryptionProviderConfig,
+        @Nullable Path storeIdFile,
         @Nullable Audit audit,
         @Nullable Path authenticationConfig,
         @Nullable Oidc oidc,
@@ -199,6 +203,10 @@ public record GatewayProperties(
             if (identified || ca != null) {
                 PropertyChecks.requireFile("store.ca", ca);
             }
+        }
+
+        String location() {
+            return endpoints.stream().map(URI::toString).sorted().collect(Collectors.joining(","));
         }
 
         EtcdEndpoints etcd() {

@@ -44,6 +44,14 @@ class HelmChartAdmissionIT {
                                     "jsonpath={.items[*].metadata.name}"),
                     names -> names.split(" ").length == 11);
             release.helm("upgrade", "--set=loggingFormat=json").orThrow();
+
+            var etcd = "--set=externalEtcd.endpoints={http://etcd:2379}";
+            assertThat(release.helm("upgrade", etcd).errors())
+                    .contains(
+                            "objects are in its own store, and would be lost on an external etcd");
+            release.helm("upgrade", etcd, "--set=storeMigrated=true").orThrow();
+            assertThat(release.helm("upgrade").errors())
+                    .contains("objects are in an external etcd");
         }
     }
 }

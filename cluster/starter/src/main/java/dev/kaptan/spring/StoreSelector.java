@@ -1,16 +1,23 @@
 package dev.kaptan.spring;
 
+import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.encryption.SecretKeyRing;
+import dev.kaptan.api.engine.storage.identity.StoreIdentity;
+import dev.kaptan.api.engine.storage.identity.VerifiedStore;
 import dev.kaptan.cluster.ClusterBuilder;
 import dev.kaptan.cluster.memory.PersistentStore;
 import dev.kaptan.spring.KaptanClusterProperties.Store;
 import dev.kaptan.store.PersistentStores;
 
+import io.micrometer.core.instrument.MeterRegistry;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
+import java.io.File;
 import java.util.Objects;
+import java.util.function.Function;
 
 import javax.sql.DataSource;
 
@@ -45,7 +52,50 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
         if (properties.directory() != null) {
             return Store.DIRECTORY;
         }
-        return databases.stream().findAny().isPresent() ? Store.DATA_SOURCE : Store.MEMORY;
+        if (databases.stream().findAny().isPresent()) {
+            return Store.DATA_SOURCE;
+        }
+        if (!properties.encryptionKeys().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the cluster has keys for its store, but the application has no DataSource and"
+                            + " no kaptan.cluster.directory: add one, or set"
+                            + " kaptan.cluster.store=memory");
+        }
+        return Store.MEMORY;
+    }
+
+    /** A directory has precedence, so adding one would silently start an empty cluster. */
+    private void requireNoClusterInDatabase(File directory) {
+        var database = databases.getIfUnique();
+        if (database == null || PersistentStores.existsIn(directory.toPath())) {
+            return;
+        }
+        if (PersistentStores.existsIn(database, properties.schema())) {
+            throw new IllegalArgumentException(
+                    "the cluster's objects are in the schema %s of the DataSource, and %s has none: remove kaptan.cluster.directory, or start an empty cluster with kaptan.cluster.store=directory"
+                            .formatted(properties.schema(), directory));
+        }
+    }
+
+    private PersistentStore verified(
+            Function<MeterRegistry, KeyValueStore> opener, String location, boolean shared) {
+        var keys = keys();
+        var directory = properties.directory();
+        var file = directory == null ? null : directory.toPath().resolve(StoreIdentity.FILE);
+        return new PersistentStore(
+                meters -> {
+                    var opened = opener.apply(meters);
+                    try {
+                        var store = new VerifiedStore(opened, keys, file, location);
+                        store.verify();
+                        return store;
+                    } catch (RuntimeException e) {
+                        opened.close();
+                        throw e;
+                    }
+                },
+                keys,
+                shared);
     }
 
     private void useDirectory(ClusterBuilder builder) {
@@ -54,11 +104,14 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
             throw new IllegalArgumentException(
                     "kaptan.cluster.store=directory needs kaptan.cluster.directory");
         }
+        if (properties.store() == null) {
+            requireNoClusterInDatabase(directory);
+        }
         LOG.info("Kaptan keeps its objects in {}", directory.getAbsolutePath());
         builder.store(
-                new PersistentStore(
+                verified(
                         meters -> PersistentStores.inDirectory(directory.toPath(), meters),
-                        keys(),
+                        "kaptan.cluster.directory",
                         false));
     }
 
@@ -72,10 +125,10 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
         LOG.info(
                 "Kaptan keeps its objects in the schema {} of the DataSource", properties.schema());
         builder.store(
-                new PersistentStore(
+                verified(
                         meters ->
                                 PersistentStores.inDatabase(database, properties.schema(), meters),
-                        keys(),
+                        "the DataSource",
                         true));
     }
 

@@ -188,6 +188,8 @@ class KaptanClusterAutoConfigurationTest {
                         + " AuthenticationProvider bean",
                 "--kaptan.cluster.directory=target/unused | needs a key: set"
                         + " kaptan.cluster.encryption-keys",
+                "--kaptan.cluster.encryption-keys=AAAA | has no DataSource and no"
+                        + " kaptan.cluster.directory",
                 "--kaptan.cluster.disable=shceduler | cluster did not start: there is no component"
                         + " 'shceduler'",
                 "--kaptan.cluster.kubeconfig=target/classes/META-INF/spring.factories |"

@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -103,6 +104,14 @@ class PersistentClusterTest {
     }
 
     @Test
+    void aClusterDoesNotStartEmptyOnceItsStoreIsGone() throws IOException {
+        Files.writeString(directory.resolve("store-id"), "a-uid 9 kaptan.cluster.directory");
+
+        assertThatThrownBy(() -> run(0))
+                .hasStackTraceContaining("the store at kaptan.cluster.directory is empty");
+    }
+
+    @Test
     @Tag("integration")
     void objectsAndCredentialsSurviveARestart(CapturedOutput output) throws IOException {
         Config earlier;
@@ -143,6 +152,7 @@ class PersistentClusterTest {
                     .hasStackTraceContaining("cannot keep the cluster in " + directory);
         }
 
+        assertThat(directory.resolve("store-id")).isNotEmptyFile();
         try (var context = run(1)) {
             var cluster = context.getBean(KaptanCluster.class);
             earlier.setMasterUrl(Config.fromKubeconfig(cluster.kubeconfig()).getMasterUrl());

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,6 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -166,6 +168,20 @@ class ReplicasIT {
     private void awaitMoreWrites() {
         int before = acknowledged.size();
         Polling.await("further writes").until(() -> acknowledged.size() > before + 5 * WRITERS);
+    }
+
+    @Test
+    void aClusterMovesBetweenTheDatabaseAndADirectoryOnlyOnRequest(@TempDir Path directory)
+            throws IOException {
+        serve().context().close();
+        var key = "encryption-keys=" + OLD_KEY;
+        var added = "directory=" + directory;
+
+        assertThatThrownBy(() -> start(key, added))
+                .hasStackTraceContaining("the cluster's objects are in the schema");
+        start(key, added, "store=directory").context().close();
+        assertThatThrownBy(() -> start(key, added, "store=data-source"))
+                .hasStackTraceContaining("the store at the DataSource belongs to another cluster");
     }
 
     @Test

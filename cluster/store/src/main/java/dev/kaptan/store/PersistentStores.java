@@ -10,7 +10,9 @@ import dev.kaptan.state.postgres.PostgresEngine;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 
@@ -52,6 +54,21 @@ public final class PersistentStores {
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot keep the cluster in the DataSource: " + e.getMessage());
+        }
+    }
+
+    /** Returns whether a directory has a store. */
+    public static boolean existsIn(Path directory) {
+        return Files.exists(directory.resolve("store"));
+    }
+
+    /** Returns whether a schema has a store; false if the database does not respond. */
+    public static boolean existsIn(DataSource database, String schema) {
+        try (var connection = database.getConnection();
+                var tables = connection.getMetaData().getTables(null, schema, "revision", null)) {
+            return tables.next();
+        } catch (SQLException down) {
+            return false;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.gateway.engine;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.identity.ForeignStoreException;
 import dev.kaptan.helpers.time.Backoff;
 
 import org.slf4j.Logger;
@@ -90,6 +91,13 @@ public final class EngineStarter implements Supplier<ApiServer>, AutoCloseable {
         } catch (StoreException e) {
             log.debug("The store is not reachable yet", e);
             current = new StartingApiServer("the store is not reachable: " + e.getMessage());
+        } catch (ForeignStoreException e) {
+            var reason = String.valueOf(e.getMessage());
+            if (!reason.equals(lastLogged)) {
+                log.error("Not starting the engine, because {}", reason);
+                lastLogged = reason;
+            }
+            current = new StartingApiServer(reason, true);
         } catch (RuntimeException e) {
             var reason = "the engine cannot start: " + e.getMessage();
             if (!reason.equals(lastLogged)) {

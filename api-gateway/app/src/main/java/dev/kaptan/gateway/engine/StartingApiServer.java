@@ -5,7 +5,9 @@ import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.storage.identity.ForeignStoreException;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.Status;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -25,15 +27,36 @@ final class StartingApiServer implements ApiServer {
 
     private final String reason;
 
+    private final boolean foreignStore;
+
     StartingApiServer(String reason) {
+        this(reason, false);
+    }
+
+    /**
+     * @param foreignStore whether to tell the commands that wait for it that it will not start
+     */
+    StartingApiServer(String reason, boolean foreignStore) {
         this.reason = reason;
+        this.foreignStore = foreignStore;
     }
 
     @Override
     public ApiResponse serve(ApiRequest request) {
         return switch (firstSegment(request.info())) {
             case "livez" -> text(200, "ok");
-            case "healthz", "readyz" -> text(500, "[-]engine failed: " + reason + "\n");
+            case "healthz", "readyz" -> {
+                if (foreignStore) {
+                    throw ApiException.of(
+                            new Status(
+                                    Status.FAILURE,
+                                    reason,
+                                    ForeignStoreException.REASON,
+                                    null,
+                                    503));
+                }
+                yield text(500, "[-]engine failed: " + reason + "\n");
+            }
             default -> throw unavailable();
         };
     }

@@ -1,12 +1,20 @@
 package dev.kaptan.cli.command.hidden;
 
+import dev.kaptan.api.engine.storage.identity.StoreIdentity;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.NameValidatingClient;
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.time.Deadline;
+import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ComponentKeyDistributor;
 import dev.kaptan.standalone.pki.PkiSecretStore;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -25,6 +35,9 @@ import java.util.concurrent.Callable;
         hidden = true,
         description = "Generate certificates and kubeconfigs in a directory.")
 public final class PkiCommand implements Callable<Integer> {
+
+    private static final Duration STORE_TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     @Option(names = "--out", required = true, description = "Directory to write to")
     Path out = Path.of("");
@@ -74,7 +87,7 @@ public final class PkiCommand implements Callable<Integer> {
     boolean signer;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var agents =
                 nodes.stream().map(name -> new CertificateSubjects.Node(name, List.of())).toList();
         var subjects =
@@ -90,9 +103,40 @@ public final class PkiCommand implements Callable<Integer> {
             var stored = new PkiSecretStore(client, secrets);
             stored.restore(out);
             generate(subjects);
+            var identity = new DataDirectoryLayout(out).storeId();
+            if (StoreIdentity.read(identity) == null) {
+                stored.save(out, keys); // the gateways wait for their keys
+                awaitStore().write(identity);
+            }
+            DurableFiles.write(
+                    keys.resolve("gateway").resolve(StoreIdentity.FILE),
+                    Files.readString(identity));
             stored.save(out, keys);
         }
         return 0;
+    }
+
+    /** Gateways in Pods keep no files, so their Secret must tell them which store is theirs. */
+    private StoreIdentity awaitStore() throws InterruptedException {
+        var deadline = Deadline.in(STORE_TIMEOUT);
+        try (var client =
+                ApiClientFactory.client(
+                        new DataDirectoryLayout(out).kubeconfig(), internalServer)) {
+            do {
+                try {
+                    var namespace = client.namespaces().withName("kube-system").get();
+                    if (namespace != null) {
+                        return new StoreIdentity(namespace.getMetadata().getUid(), 0, "");
+                    }
+                } catch (KubernetesClientException starting) {
+                    // The deadline reports it.
+                }
+            } while (deadline.pause(POLL_INTERVAL));
+        }
+        throw new StartupException(
+                "%s is not ready after %d minutes"
+                        .formatted(internalServer, STORE_TIMEOUT.toMinutes()),
+                null);
     }
 
     private void generate(CertificateSubjects subjects) throws IOException {

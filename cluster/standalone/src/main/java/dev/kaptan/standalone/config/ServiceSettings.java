@@ -200,6 +200,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                                     GatewayProperties::kubernetesVersion,
                                     options.features().release().toString())
                             .set(GatewayProperties::store, store(options.store(pki)))
+                            .set(
+                                    GatewayProperties::storeIdFile,
+                                    new DataDirectoryLayout(options.dataDirectory()).storeId())
                             .set(GatewayProperties::encryptionProviderConfig, pki.encryptionKeys())
                             .set(
                                     GatewayProperties::tls,

@@ -60,7 +60,8 @@ public record DataDirectoryLayout(Path directory) {
                     "restore-committed",
                     "scheduler.conf",
                     "shared-keys",
-                    "store-created");
+                    "store-created",
+                    "store-id");
 
     private static final List<String> DIRECTORIES =
             List.of("reserve", "engine", "nodes", "snapshots", "logs", "run", "pki");
@@ -78,6 +79,11 @@ public record DataDirectoryLayout(Path directory) {
     /** Returns the file that records that the built-in store has started at least once. */
     public Path storeCreated() {
         return directory.resolve("store-created");
+    }
+
+    /** Returns the file by which the API server recognizes the cluster's store. */
+    public Path storeId() {
+        return directory.resolve("store-id");
     }
 
     /** Returns the directory of the {@link DiskReserve}. */

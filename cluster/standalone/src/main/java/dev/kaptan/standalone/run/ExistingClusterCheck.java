@@ -1,11 +1,15 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.api.engine.storage.identity.StoreIdentity;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Objects;
 
 /**
  * Refuses to start a cluster that has lost a part of its data directory, because the start would
@@ -29,9 +33,23 @@ public record ExistingClusterCheck(DataDirectoryLayout layout) {
         if (Files.exists(layout.storeCreated()) && layout.metadata().toFile().length() == 0) {
             throw new IOException(
                     ("the cluster exists, but %s is missing: restore it from a copy, or rebuild it"
-                                    + " with kaptan backup FILE --member-dir %s and kaptan restore"
-                                    + " FILE --force")
+                         + " with kaptan backup FILE --member-dir %s --without-keys and kaptan"
+                         + " restore FILE --force")
                             .formatted(layout.metadata(), layout.directory().resolve("state")));
+        }
+    }
+
+    /**
+     * Keeps a cluster that has run without a record of its store from moving to an empty one.
+     *
+     * @param saved the options of its last start
+     */
+    void expectClusterInStore(ClusterConfig saved, ClusterConfig config) throws IOException {
+        var before = saved.get(ClusterSetting.ETCD_SERVERS);
+        if (Files.notExists(layout.storeId())
+                && Files.exists(before == null ? layout.storeCreated() : layout.kubeconfig())
+                && !Objects.equals(before, config.get(ClusterSetting.ETCD_SERVERS))) {
+            StoreIdentity.ANY_CLUSTER.write(layout.storeId());
         }
     }
 
