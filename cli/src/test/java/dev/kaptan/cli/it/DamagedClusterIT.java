@@ -58,6 +58,9 @@ class DamagedClusterIT {
             status = cluster.launcher("status");
             assertThat(status.output()).contains("default/state cannot be decrypted");
             assertThat(status.exitCode()).isOne();
+            cluster.get("get", "secrets", "--all-namespaces");
+            cluster.get("delete", "secret", "state");
+            cluster.launcher("status").orThrow();
             cluster.get("create", "deployment", "unaffected", "--image=busybox:1.36");
             cluster.get("rollout", "status", "deployment/unaffected", "--timeout=90s");
         }

@@ -74,8 +74,8 @@ final class LeaderTerm implements AutoCloseable {
     }
 
     /**
-     * Does not wait long for Secrets, whose list fails as long as one cannot be decrypted. Their
-     * controllers tolerate a cache that has not synced.
+     * Does not wait long for Secrets, whose list waits as long as a KMS plugin is unavailable.
+     * Their controllers tolerate a cache that has not synced.
      */
     private void awaitCaches() throws InterruptedException {
         for (var timeout = SECRETS_TIMEOUT;

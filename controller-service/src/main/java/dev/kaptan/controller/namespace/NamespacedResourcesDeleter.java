@@ -40,7 +40,7 @@ final class NamespacedResourcesDeleter {
                 found.resources().stream()
                         .filter(each -> each.namespaced() && each.verbs().contains("delete"))
                         .filter(each -> !isEventsAlias(each))
-                        .collect(Collectors.partitioningBy(NamespacedResourcesDeleter::isPods));
+                        .collect(Collectors.partitioningBy(each -> isCore(each, "pods")));
         var pods = remove(byPods.getOrDefault(true, List.of()), found.failed(), false);
         // Delete other objects only after all Pods are gone, so that Pods do not outlive their
         // NetworkPolicies (KEP-5080).
@@ -62,8 +62,8 @@ final class NamespacedResourcesDeleter {
         return resource.plural().equals("events") && resource.group().equals("events.k8s.io");
     }
 
-    private static boolean isPods(ApiResource resource) {
-        return resource.plural().equals("pods") && resource.group().isEmpty();
+    private static boolean isCore(ApiResource resource, String plural) {
+        return resource.plural().equals(plural) && resource.group().isEmpty();
     }
 
     private NamespaceDeletionResult remove(
@@ -104,10 +104,10 @@ final class NamespacedResourcesDeleter {
         var path = resource.path(namespace);
         try {
             var objects = client.list(path);
-            if (objects.isEmpty()
-                    || (again
-                            && objects.stream()
-                                    .allMatch(NamespacedResourcesDeleter::awaitsFinalizers))) {
+            // A list omits the Secrets that cannot be decrypted.
+            if (again
+                    ? objects.stream().allMatch(NamespacedResourcesDeleter::awaitsFinalizers)
+                    : objects.isEmpty() && !isCore(resource, "secrets")) {
                 return objects;
             }
             delete(resource, path, objects);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.StoreException;
@@ -15,6 +16,7 @@ import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,41 +182,97 @@ class EncryptedObjectsTest {
         }
     }
 
-    @Test
-    void aLostKeyIsNamedAndFailsEveryListThatWouldOmitTheSecret() throws IOException {
+    /** Stores Secrets, and replaces their key. Returns the file that had it. */
+    private String loseKeyOf(String... names) throws IOException {
         try (var server = server()) {
-            server.post(SECRETS, secret("lost", "s3cret"));
+            for (var name : names) {
+                server.post(SECRETS, secret(name, "s3cret"));
+            }
         }
-        String lost = EncryptionConfigEditor.keyNameOf(store.get(KEY + "lost").value());
+        String lost = Files.readString(file);
         Files.writeString(file, EncryptionConfigEditor.initialConfig(Instant.now()));
+        return lost;
+    }
+
+    @Test
+    void aSecretWithALostKeyFailsOnlyTheRequestsThatNameIt() throws IOException {
+        loseKeyOf("lost");
+        String lost = EncryptionConfigEditor.keyNameOf(store.get(KEY + "lost").value());
+        String reason = KEY + "lost cannot be decrypted: no key " + lost + " is configured";
         try (var server = server()) {
             server.post(SECRETS, secret("found", "s3cret"));
+
             assertThat(server.failure(call("GET", SECRETS + "/lost", "")).status().message())
-                    .isEqualTo(KEY + "lost cannot be decrypted: no key " + lost + " is configured");
-            for (var method : List.of("GET", "DELETE")) {
-                var status = server.failure(call(method, SECRETS, "")).status();
-                assertThat(status.code()).isEqualTo(500);
-                assertThat(status.message()).contains(KEY + "lost cannot be decrypted");
-            }
+                    .isEqualTo(reason);
             assertThat(
-                            Json.objectsAt(
-                                    server.get(SECRETS + "?fieldSelector=metadata.name=found"),
-                                    "items"))
-                    .hasSize(1);
-            assertThat(
-                            Json.objectsAt(
-                                    server.get("/api/v1/namespaces/kube-system/secrets"), "items"))
-                    .isEmpty();
+                            server.failure(
+                                            call(
+                                                    "GET",
+                                                    SECRETS + "?fieldSelector=metadata.name=lost",
+                                                    ""))
+                                    .status()
+                                    .message())
+                    .isEqualTo(reason);
+            assertThat(names(server)).containsExactly("found");
+            assertThat(warnings(server, "/api/v1/secrets"))
+                    .containsExactly("the list omits unreadable Secrets (1): " + reason);
+            assertThat(warnings(server, "/api/v1/namespaces/kube-system/secrets")).isEmpty();
             assertThat(
                             new StorageReencryptor(store, ReloadingEncryptionConfig.read(file))
                                     .run()
                                     .unreadable())
-                    .singleElement()
-                    .asString()
-                    .contains(lost);
+                    .containsExactly(reason);
+        }
+    }
 
-            store.delete(KEY + "lost", store.get(KEY + "lost").modRevision());
-            assertThat(names(server)).containsExactly("found");
+    @Test
+    void aSecretWithALostKeyCanBeDeletedAndCreatedAgain() throws IOException {
+        loseKeyOf("lost", "other");
+        try (var server = server()) {
+            server.delete(SECRETS + "/lost?dryRun=All");
+            server.delete(SECRETS + "?labelSelector=a=b");
+            assertThat(
+                            server.failure(
+                                            call(
+                                                    "DELETE",
+                                                    SECRETS + "/lost",
+                                                    "{\"preconditions\":{\"uid\":\"1\"}}"))
+                                    .reason())
+                    .isEqualTo("Conflict");
+            assertThat(store.get(KEY + "lost")).isNotNull();
+
+            server.delete(SECRETS + "/lost?propagationPolicy=Foreground");
+            server.post(SECRETS, secret("lost", "new"));
+            assertThat(names(server)).containsExactly("lost");
+
+            server.delete(SECRETS);
+            assertThat(store.get(KEY + "other")).isNull();
+            assertThat(warnings(server, SECRETS)).isEmpty();
+        }
+    }
+
+    @Test
+    void aSecretReturnsWithItsKey() throws IOException {
+        String keys = loseKeyOf("lost");
+        try (var server = server()) {
+            assertThat(names(server)).isEmpty();
+
+            Files.writeString(file, keys);
+
+            Polling.await("the Secret").until(() -> names(server).equals(List.of("lost")));
+        }
+    }
+
+    /** Controllers and kubelets would take such an object for deleted. */
+    @Test
+    void aListOfAnotherKindOmitsNothing() {
+        store.put(
+                "/registry/configmaps/default/lost",
+                "k8s:enc:aesgcm:v1:lost:0".getBytes(ISO_8859_1),
+                0);
+        try (var server = server()) {
+            assertThat(server.failure(call("GET", "/api/v1/configmaps", "")).status().message())
+                    .contains("lost cannot be decrypted");
         }
     }
 
@@ -247,6 +305,10 @@ class EncryptedObjectsTest {
                 assertThat(names(server)).containsExactly("first", "second");
             }
         }
+    }
+
+    private static List<String> warnings(TestServer server, String path) {
+        return ((ApiResponse.Document) server.send(call("GET", path, ""))).warnings();
     }
 
     private static List<String> names(TestServer server) {

@@ -8,6 +8,7 @@ import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.run.UiLoginLinkFactory;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -108,6 +109,7 @@ public final class AwaitCommand implements Callable<Integer> {
                     ? null
                     : "a node";
         } catch (KubernetesClientException e) {
+            ClusterReadiness.requireOwnStore(e);
             return "%s (%s)".formatted(client.getMasterUrl(), e.getMessage());
         }
     }

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.api.model.selector.LabelSelector;
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.admission.ObjectLister;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,11 @@ record ServedObjectLister(ServedResource resource) implements ObjectLister {
         var selection =
                 resource.selection(namespace, LabelSelector.EVERYTHING, FieldSelector.EVERYTHING);
         var current = resource.cache().consistent();
-        resource.cache().requireDecryptable(selection);
+        // A plugin may admit a request because an object is absent.
+        var failure = resource.cache().undecryptable().firstFailureIn(selection);
+        if (failure != null) {
+            throw ApiException.internalError(failure);
+        }
         return resource.served(current.all(resource.prefix(namespace))).stream()
                 .map(each -> Json.parseObject(each.json().bytes()))
                 .toList();

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.registry;
 
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
@@ -104,6 +105,31 @@ public final class ServedResource {
      */
     public WatchCache cache() {
         return storedResource.cache();
+    }
+
+    /**
+     * Checks that a list may omit the objects that cannot be decrypted, and returns a warning if it
+     * omits any. Only Secrets may be omitted (ADR 26), and not the one that a kubelet selects by
+     * name, which it would take for deleted.
+     *
+     * @throws StoreException if the list must fail
+     */
+    public @Nullable String checkUndecryptable(ObjectSelection selection) {
+        StoreException first = cache().undecryptable().firstFailureIn(selection);
+        if (first == null) {
+            return null;
+        }
+        if (selection.isByName() || !kind.qualifiedResource().equals("secrets")) {
+            throw StoreException.rejected(String.valueOf(first.getMessage()), first);
+        }
+        return "the list omits unreadable Secrets (%d): %s"
+                .formatted(cache().undecryptable().keysIn(selection).size(), first.getMessage());
+    }
+
+    /** Returns the revision of an object whose key is lost, and 0 for any other. */
+    public long undecryptableRevision(String key) {
+        Entry entry = storedResource.get(key);
+        return entry != null && storedResource.isUndecryptable(entry) ? entry.modRevision() : 0;
     }
 
     /** Returns the stored objects as of a revision, or null if it is no longer retained. */

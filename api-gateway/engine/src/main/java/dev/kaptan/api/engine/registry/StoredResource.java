@@ -165,6 +165,16 @@ final class StoredResource implements AutoCloseable {
         }
     }
 
+    /** Returns whether an entry's key is lost, rather than briefly unavailable. */
+    boolean isUndecryptable(Entry entry) {
+        try {
+            decrypt(entry);
+            return false;
+        } catch (StoreException e) {
+            return e.reason() == StoreException.Reason.REJECTED;
+        }
+    }
+
     private byte[] decrypt(Entry entry) {
         return storage.values().open(resource, entry.key(), entry.value());
     }

@@ -3,6 +3,7 @@ package dev.kaptan.standalone.run.status;
 import dev.kaptan.agent.node.LimitsCondition;
 import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.agent.node.SingleUserCondition;
+import dev.kaptan.api.engine.storage.identity.ForeignStoreException;
 import dev.kaptan.cluster.component.SimulatedNodesComponent;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.controller.ControllerManager;
@@ -18,10 +19,10 @@ import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
-import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.time.Duration;
@@ -248,7 +249,20 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                                     client.nodes().list().getItems(),
                                     Set.copyOf(options.agentlessNodeNames())));
         } catch (KubernetesClientException e) {
+            requireOwnStore(e);
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Ends the wait for an API server that has refused its store.
+     *
+     * @param unready the failure of its readiness check
+     */
+    public static void requireOwnStore(KubernetesClientException unready) {
+        var status = unready.getStatus();
+        if (status != null && ForeignStoreException.REASON.equals(status.getReason())) {
+            throw new StartupException(status.getMessage(), null);
         }
     }
 
@@ -400,17 +414,13 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
     /**
      * Returns an error if the cluster's keys do not decrypt its Secrets, as after an older copy of
-     * them was restored. A list fails then, whatever its limit.
+     * them was restored.
      */
     public static Optional<String> keyFailure(KubernetesClient client) {
         try {
-            client.raw("/api/v1/secrets?limit=1");
+            return UnreadableSecrets.of(client).map(problem -> NOT_READY + problem);
+        } catch (IOException unavailableKmsPlugin) {
             return Optional.empty();
-        } catch (KubernetesClientException e) {
-            return Optional.ofNullable(e.getStatus())
-                    .map(Status::getMessage)
-                    .filter(message -> message.contains("cannot be decrypted"))
-                    .map(message -> NOT_READY + "its Secrets cannot be listed: " + message);
         }
     }
 

@@ -16,7 +16,6 @@ import dev.kaptan.state.client.StoreStatusReport;
 import dev.kaptan.state.client.StoreStatusReport.MemberReport;
 import dev.kaptan.state.client.StoreUnreachableException;
 
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -151,17 +150,11 @@ public record StatusReport(
         return warnings;
     }
 
-    /** A list fails if any Secret cannot be decrypted, whatever its limit. */
     private static Optional<String> unreadableSecrets(KubernetesClient client) {
         try {
-            client.secrets().inAnyNamespace().list(new ListOptionsBuilder().withLimit(1L).build());
-            return Optional.empty();
-        } catch (KubernetesClientException e) {
-            return Optional.of(
-                    "Secrets cannot be listed: "
-                            + (e.getStatus() == null
-                                    ? RootCause.message(e)
-                                    : e.getStatus().getMessage()));
+            return UnreadableSecrets.of(client);
+        } catch (IOException e) {
+            return Optional.of("Secrets cannot be listed: " + e.getMessage());
         }
     }
 

@@ -94,7 +94,7 @@ public final class ListHandler {
             ListOptions options,
             OutputFormat format) {
         ObjectSelection selection = options.selection();
-        resource.cache().requireDecryptable(selection);
+        String warning = resource.checkUndecryptable(selection);
         String from = begin.start().isEmpty() ? "" : selection.prefix() + begin.start();
         var page = state.list(selection, from, options.limit());
         ObjectNode metadata = Json.object();
@@ -112,6 +112,7 @@ public final class ListHandler {
                 metadata.put("remainingItemCount", page.remaining());
             }
         }
-        return encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
+        var list = encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
+        return warning == null ? list : list.warning(warning);
     }
 }

@@ -48,7 +48,7 @@ public final class WatchHandler {
         var encoder = new ResourceWatchEncoder(resource, format, clock);
         var timeout = Duration.ofSeconds(Math.min(seconds(options), MAX_TIMEOUT_SECONDS));
         return new ApiResponse.Watch(
-                format.streamType(), new CacheFrames(resource.cache(), options, encoder, timeout));
+                format.streamType(), new CacheFrames(resource, options, encoder, timeout));
     }
 
     /** Ends all watches. Later watches end after sending the current state. */
@@ -69,7 +69,7 @@ public final class WatchHandler {
      */
     private final class CacheFrames implements ApiResponse.Frames {
 
-        private final WatchCache cache;
+        private final ServedResource resource;
         private final ListOptions options;
         private final ResourceWatchEncoder encoder;
         private final Duration timeout;
@@ -77,11 +77,11 @@ public final class WatchHandler {
         private volatile @Nullable ApiException refusal;
 
         CacheFrames(
-                WatchCache cache,
+                ServedResource resource,
                 ListOptions options,
                 ResourceWatchEncoder encoder,
                 Duration timeout) {
-            this.cache = cache;
+            this.resource = resource;
             this.options = options;
             this.encoder = encoder;
             this.timeout = timeout;
@@ -91,7 +91,7 @@ public final class WatchHandler {
         public void establish() {
             if (subscription == null && refusal == null) {
                 try {
-                    subscription = subscribe(cache, options);
+                    subscription = subscribe(resource, options);
                 } catch (ApiException expired) {
                     refusal = expired;
                 }
@@ -133,14 +133,15 @@ public final class WatchHandler {
         }
     }
 
-    private static CacheWatcher subscribe(WatchCache cache, ListOptions options) {
+    private static CacheWatcher subscribe(ServedResource resource, ListOptions options) {
+        WatchCache cache = resource.cache();
         Long revision = options.revision();
         Boolean initial = options.sendInitialEvents();
         if (initial == null ? revision == null || revision == 0 : initial) {
             long least = revision == null ? cache.storeRevision() : revision;
             cache.notOlderThan(Math.max(1, least));
             try {
-                cache.requireDecryptable(options.selection());
+                resource.checkUndecryptable(options.selection());
             } catch (StoreException e) {
                 throw ApiException.internalError(e);
             }

@@ -7,7 +7,6 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.rest.read.ListOptions;
 import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
-import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 
@@ -33,9 +32,15 @@ public final class DeleteCollectionHandler {
         ListOptions listed = ListOptions.forList(resource, request.info(), request.query());
         WriteTarget target = WriteTarget.of(resource, request);
         CacheSnapshot state = resource.cache().consistent();
-        resource.cache().requireDecryptable(listed.selection());
+        String warning = resource.checkUndecryptable(listed.selection());
         var page = state.list(listed.selection(), "", listed.limit());
-        page.objects().forEach(object -> delete(target, object, options));
+        page.objects().forEach(object -> delete(target, object.key(), options));
+        if (warning != null && listed.selection().everything() && page.next() == null) {
+            resource.cache()
+                    .undecryptable()
+                    .keysIn(listed.selection())
+                    .forEach(key -> delete(target, key, options));
+        }
         ObjectNode metadata = Json.object();
         metadata.put("resourceVersion", Long.toString(state.revision()));
         var list = encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
@@ -48,8 +53,8 @@ public final class DeleteCollectionHandler {
     }
 
     /** Deletes one listed object, unless it has been deleted in the meantime. */
-    private void delete(WriteTarget target, CachedObject object, DeletionOptions options) {
-        String[] place = object.key().split("/");
+    private void delete(WriteTarget target, String key, DeletionOptions options) {
+        String[] place = key.split("/");
         String name = place[place.length - 1];
         String namespace = target.resource().kind().namespaced() ? place[place.length - 2] : "";
         var one =

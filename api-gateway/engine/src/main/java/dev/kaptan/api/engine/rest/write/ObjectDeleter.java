@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.admission.AdmissionChain;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.registry.ConditionalWriteResult;
 import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
@@ -77,7 +78,21 @@ public final class ObjectDeleter {
      * admission sees.
      */
     public DeletionResult delete(WriteTarget target, DeletionOptions options, AdmissionView view) {
-        StoredObject old = target.resource().read(target.key());
+        StoredObject old;
+        try {
+            old = target.resource().read(target.key());
+        } catch (StoreException unreadable) {
+            // What a Namespace or a CRD contains would stay behind.
+            long revision =
+                    unreadable.reason() == StoreException.Reason.REJECTED
+                                    && target.resource().kind().namespaced()
+                            ? target.resource().undecryptableRevision(target.key())
+                            : 0;
+            if (revision == 0) {
+                throw unreadable;
+            }
+            return deleteUndecryptable(target, options, view, revision);
+        }
         for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
             options.requirePreconditions(target, old);
             try (var effects = new WriteSideEffects()) {
@@ -99,6 +114,30 @@ public final class ObjectDeleter {
             }
         }
         throw old == null ? target.notFound() : target.modified();
+    }
+
+    /**
+     * Removes an object whose key is lost at once. Admission and preconditions get only its name.
+     */
+    private DeletionResult deleteUndecryptable(
+            WriteTarget target, DeletionOptions options, AdmissionView view, long revision) {
+        Kind kind = target.resource().kind();
+        ObjectNode known =
+                Json.object().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+        known.putObject("metadata").put("name", target.name()).put("namespace", target.namespace());
+        options.requirePreconditions(target, new StoredObject(known, revision));
+        try (var effects = new WriteSideEffects()) {
+            var request = target.deletion(known, options, effects);
+            view.mutate(admission, request);
+            view.validate(admission, request);
+            if (!request.dryRun()
+                    && target.resource().delete(target.key(), known, revision)
+                            instanceof ConditionalWriteResult.Conflict) {
+                throw target.modified();
+            }
+            effects.commit();
+            return new DeletionResult.Removed(known, effects.warnings());
+        }
     }
 
     /** The object's next state, and whether it is removed. */

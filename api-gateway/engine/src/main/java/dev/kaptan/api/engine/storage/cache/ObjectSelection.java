@@ -65,9 +65,14 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
         return labels.matchesEverything() && fields.isEmpty();
     }
 
+    /** Returns whether it selects one object by its name. */
+    public boolean isByName() {
+        return !prefix.endsWith("/");
+    }
+
     /** Returns whether an object with this key and unknown content may be selected. */
     boolean mayContain(String key) {
-        return prefix.endsWith("/") ? key.startsWith(prefix) : key.equals(prefix);
+        return isByName() ? key.equals(prefix) : key.startsWith(prefix);
     }
 
     boolean contains(CachedObject object) {

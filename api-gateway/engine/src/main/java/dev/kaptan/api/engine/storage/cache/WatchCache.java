@@ -33,7 +33,7 @@ public final class WatchCache implements AutoCloseable {
     private final StoreRevisionReader barrier;
     private final EntryDecoder decoder;
     private final StoreReflector feed;
-    private final UndecryptableEntries undecryptable = new UndecryptableEntries();
+    private final UndecryptableEntries undecryptable;
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
@@ -77,6 +77,9 @@ public final class WatchCache implements AutoCloseable {
         this.decoder = decoder;
         this.indexedWatchers = new IndexedWatchers(prefix);
         this.feed = new StoreReflector(store, prefix, new CacheUpdater());
+        this.undecryptable =
+                new UndecryptableEntries(
+                        decoder, () -> feed.relist("an encryption key was added", () -> {}));
     }
 
     /** Creates a cache and starts filling it. */
@@ -213,14 +216,9 @@ public final class WatchCache implements AutoCloseable {
         paged.retain(state);
     }
 
-    /** Fails, as upstream does, if a list would omit an object that cannot be decrypted. */
-    public void requireDecryptable(ObjectSelection selection) {
-        Entry entry = undecryptable.firstIn(selection);
-        if (entry != null) {
-            decoder.decode(entry); // throws while the key is missing
-            feed.relist("an encryption key was added", () -> {});
-            throw ApiException.timeout("an encryption key was added", RETRY_AFTER_SECONDS);
-        }
+    /** Returns the entries that its states lack. */
+    public UndecryptableEntries undecryptable() {
+        return undecryptable;
     }
 
     /** Returns whether a revision is older than the initial list. */
@@ -384,6 +382,7 @@ public final class WatchCache implements AutoCloseable {
     public void close() {
         barrier.remove(this);
         feed.close();
+        undecryptable.close();
         lock.lock();
         try {
             closed = true;
@@ -409,7 +408,7 @@ public final class WatchCache implements AutoCloseable {
          */
         @Override
         public void replace(long listed, List<Entry> entries) {
-            var fresh = CacheSnapshot.of(listed, undecryptable.decodeAll(entries, decoder::decode));
+            var fresh = CacheSnapshot.of(listed, undecryptable.decodeAll(entries));
             lock.lock();
             try {
                 indexedWatchers.endAll();
