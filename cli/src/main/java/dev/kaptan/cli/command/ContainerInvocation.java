@@ -1,14 +1,19 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.command.save.BackupCommand;
+import dev.kaptan.cli.command.save.RestoreCommand;
 import dev.kaptan.cli.command.save.SnapshotCommand;
 import dev.kaptan.cli.command.troubleshoot.LogsCommand;
 import dev.kaptan.cli.command.use.ImageCommand;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.ClusterBackup;
 import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.engine.ImageLoader;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 import dev.kaptan.standalone.snapshot.SavedCluster;
+import dev.kaptan.standalone.snapshot.SealedKeys;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -41,12 +46,11 @@ record ContainerInvocation(Invocation invocation) {
             var file = Path.of(lastValue(output));
             BackupArchive.requireReplaceable(file);
             var staged = stage(container, output, lastValue(output), arguments);
-            var passphrase = export == null ? null : export.readPassphrase();
-            if (passphrase != null) {
-                replacePassphraseFile(arguments, container.stagePassphrase(passphrase));
-            }
-            int code = container.run(arguments);
+            int code = runWithFiles(container, arguments, output);
             if (code == 0) {
+                if (container.has(staged + SealedKeys.SUFFIX)) {
+                    container.download(staged + SealedKeys.SUFFIX, ClusterBackup.keyFileOf(file));
+                }
                 container.download(staged, file);
             }
             return code;
@@ -60,11 +64,37 @@ record ContainerInvocation(Invocation invocation) {
             }
             return code;
         }
+        return runWithFiles(container, arguments, null);
+    }
+
+    /** Copies in the files that the command reads, and its passphrase, and runs it. */
+    private int runWithFiles(
+            ContainerCluster container, List<String> arguments, @Nullable ArgSpec output)
+            throws IOException, InterruptedException {
+        var passphrase =
+                switch (invocation.instance()) {
+                    case SnapshotCommand snapshot when snapshot.isExport() ->
+                            snapshot.readPassphrase();
+                    case BackupCommand backup -> backup.readPassphrase();
+                    case RestoreCommand restore -> restore.readPassphrase();
+                    default -> null;
+                };
+        var passphraseFile =
+                passphrase == null
+                        ? null
+                        : invocation
+                                .parsed()
+                                .subcommand()
+                                .matchedOption(SavedCluster.PASSPHRASE_FLAG);
+        if (passphrase != null) {
+            replacePassphraseFile(arguments, container.stagePassphrase(passphrase));
+        }
         for (var argument :
                 invocation
                         .levels()
                         .flatMap(level -> level.matchedArgs().stream())
                         .distinct()
+                        .filter(each -> each != output && each != passphraseFile)
                         .toList()) {
             for (var file : filesOf(argument)) {
                 try (var content =

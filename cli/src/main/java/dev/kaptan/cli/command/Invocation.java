@@ -2,10 +2,12 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.clusterfile.ClusterFile;
 import dev.kaptan.cli.command.run.UpCommand;
+import dev.kaptan.cli.command.save.RestoreCommand;
 import dev.kaptan.cli.command.use.ImageCommand;
 import dev.kaptan.cli.options.ClusterFileOption;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.admin.BackupKeys;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.admin.ClusterPlace;
 import dev.kaptan.standalone.admin.container.ContainerCluster;
@@ -85,6 +87,7 @@ record Invocation(ParseResult parsed) implements ClusterPlace.PendingCommand {
                 && levels().noneMatch(ParseResult::isUsageHelpRequested)
                 && levels().noneMatch(
                                 level -> level.commandSpec().name().equals(ImageCommand.BUILD))
+                && !(instance() instanceof RestoreCommand && value(BackupKeys.CONFIG_FLAG) != null)
                 && OTHER_STORE.stream().allMatch(option -> value(option) == null);
     }
 

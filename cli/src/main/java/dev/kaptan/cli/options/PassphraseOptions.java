@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The source of an export's passphrase. It is never an argument, which other users could see. */
+/**
+ * The source of the passphrase of an export or a backup. It is never an argument, which other users
+ * could see.
+ */
 public final class PassphraseOptions {
     static final String FLAG = SavedCluster.PASSPHRASE_FLAG;
 
@@ -20,7 +23,7 @@ public final class PassphraseOptions {
             names = FLAG,
             paramLabel = "FILE",
             description =
-                    "File with the passphrase of an export, instead of "
+                    "File with the passphrase of an export or a backup, instead of "
                             + ExportKey.VARIABLE
                             + " or a prompt")
     private @Nullable Path file;
@@ -31,8 +34,20 @@ public final class PassphraseOptions {
 
     /**
      * @param isNew whether a typed passphrase must be repeated
+     * @param otherwise continues the error message with what the user can do instead
      */
-    public String read(boolean isNew) throws IOException {
+    public String read(boolean isNew, String otherwise) throws IOException {
+        var passphrase = readIfGiven(isNew);
+        if (passphrase == null) {
+            throw new UserException(
+                    "the Secrets need a passphrase: set %s or use %s%s"
+                            .formatted(ExportKey.VARIABLE, FLAG, otherwise));
+        }
+        return passphrase;
+    }
+
+    /** Like {@link #read}, but returns null if it is missing or empty. */
+    public @Nullable String readIfGiven(boolean isNew) throws IOException {
         var passphrase =
                 file == null
                         ? System.getenv(ExportKey.VARIABLE)
@@ -43,15 +58,7 @@ public final class PassphraseOptions {
                 throw new UserException("the passphrases differ");
             }
         }
-        if (passphrase.isEmpty()) {
-            throw new UserException(
-                    "the Secrets need a passphrase: set %s or use %s%s"
-                            .formatted(
-                                    ExportKey.VARIABLE,
-                                    FLAG,
-                                    isNew ? ", or leave them readable with --no-passphrase" : ""));
-        }
-        return passphrase;
+        return passphrase.isEmpty() ? null : passphrase;
     }
 
     private static String prompt(String text) {

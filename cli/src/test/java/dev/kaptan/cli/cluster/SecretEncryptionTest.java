@@ -8,7 +8,9 @@ import dev.kaptan.cli.command.hosts.SecretsCommand;
 import dev.kaptan.cli.command.save.BackupCommand;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.run.status.ClusterReadiness;
 import dev.kaptan.standalone.store.BackupEncryptionKeys;
+import dev.kaptan.standalone.store.EtcdStoreFactory;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
 import dev.kaptan.state.node.StateNode;
 
@@ -152,13 +154,21 @@ class SecretEncryptionTest {
         create("larger", (PASSWORD + " ").repeat(30_000));
         TestCluster.await("a snapshot", () -> snapshots(storedFiles()), found -> !found.isEmpty());
         var backup = directory.resolve("backup");
+        assertThat(kaptan(new BackupCommand(), "--data-dir=" + directory, backup.toString()))
+                .as("without a passphrase")
+                .isNotZero();
+        assertThat(backup).doesNotExist();
+        var passphrase = Files.writeString(directory.resolve("passphrase"), "only a test");
         assertThat(
                         kaptan(
                                 new BackupCommand(),
-                                "--data-dir",
-                                directory.toString(),
+                                "--data-dir=" + directory,
+                                "--passphrase-file=" + passphrase,
                                 backup.toString()))
                 .isZero();
+        assertThat(text(backup))
+                .contains("encryption.yaml")
+                .doesNotContain("EncryptionConfiguration", "PRIVATE KEY");
 
         var texts = new HashMap<Path, String>();
         storedFiles().forEach(file -> texts.put(file, text(file)));
@@ -177,6 +187,28 @@ class SecretEncryptionTest {
                     assertThat(texts.get(file).contains(encoded)).as(file.toString()).isFalse();
                 });
         assertThat(read("login")).isEqualTo(PASSWORD);
+    }
+
+    @Test
+    void aNamespaceTakesItsUnreadableSecretsWithIt() throws IOException {
+        client.resource("---\n{apiVersion: v1, kind: Namespace, metadata: {name: lost}}").create();
+        var key = "/registry/secrets/lost/a";
+        try (var raw = EtcdStoreFactory.open(new StoreEndpointsFile(directory).read())) {
+            raw.put(key, "k8s:enc:aesgcm:v1:gone:0".getBytes(StandardCharsets.UTF_8), 0);
+            assertThat(ClusterReadiness.keyFailure(client))
+                    .get()
+                    .asString()
+                    .contains(key, "aesgcm/gone");
+
+            client.namespaces().withName("lost").delete();
+
+            TestCluster.await(
+                    "the end of the namespace",
+                    () -> client.namespaces().withName("lost").get() == null,
+                    gone -> gone);
+            assertThat(raw.get(key)).isNull();
+            assertThat(ClusterReadiness.keyFailure(client)).isEmpty();
+        }
     }
 
     @Test

@@ -31,17 +31,28 @@ class BackupIT {
             cluster.get("create", "secret", "generic", "login", "--from-literal=password=s3cret");
             var identity = cluster.identity("kept");
             var file = directory.resolve("backup").toString();
-            assertThat(cluster.launcher("backup", file).orThrow()).contains("verified");
+            var passphrase =
+                    "--passphrase-file="
+                            + Files.writeString(directory.resolve("passphrase"), "only a test");
+            assertThat(cluster.launcher("backup", file, passphrase).orThrow()).contains("verified");
             cluster.get("create", "configmap", "later", "--from-literal=n=2");
             long before = revision(cluster);
             assertInvalidRestoresFail(cluster, file);
 
             cluster.killHard();
             var dead = directory.resolve("dead").toString();
-            assertThat(cluster.launcher("backup", dead, "--member-dir", cluster.store()).orThrow())
+            assertThat(
+                            cluster.launcher(
+                                            "backup",
+                                            dead,
+                                            "--member-dir",
+                                            cluster.store(),
+                                            "--without-keys")
+                                    .orThrow())
                     .contains("verified");
             cluster.wipeStore();
-            var restored = cluster.launcher("restore", file).orThrow();
+            LaunchedCluster.delete(cluster.dataDirectory().resolve("pki"));
+            var restored = cluster.launcher("restore", file, passphrase).orThrow();
             cluster.start();
 
             assertThat(restored).contains("the store continues at revision");

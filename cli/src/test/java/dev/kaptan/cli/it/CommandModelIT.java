@@ -28,6 +28,7 @@ class CommandModelIT {
             """
             create:3 crash:supervisor nodes:fewer store:snapshot nodes:fewer
             create:init join:control-plane rotate:forget rotate:keys:stale:0
+            create:1 save:running backup:running load:running load:stopped:killall:9 restore:in-place restore:other-host
             """;
 
     @TempDir Path scratch;

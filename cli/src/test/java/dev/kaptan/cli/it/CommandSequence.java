@@ -32,7 +32,7 @@ final class CommandSequence {
 
     /**
      * @param name of a snapshot, or the path of a backup
-     * @param keys as a user keeps them beside a backup
+     * @param keys as a user keeps them beside the backup of an earlier release; otherwise null
      */
     private record Saved(String name, Map<String, String> data, int nodes, ModelHost.Copy keys) {}
 
@@ -49,6 +49,9 @@ final class CommandSequence {
     private final List<Saved> snapshots = new ArrayList<>();
     private final List<Saved> backups = new ArrayList<>();
     private Map<String, String> acknowledged = new TreeMap<>();
+
+    private final ModelVolumeHistory history = new ModelVolumeHistory();
+
     private Path build;
     private CommandStep step;
 
@@ -127,7 +130,11 @@ final class CommandSequence {
             host.keepCopies();
         }
         workload(step.pick(controlPlane())).assertWorks(name(), nodes);
-        acknowledged.putAll(workload(first()).write(name()));
+        if (runsEarlierRelease()) {
+            history.forget();
+        }
+        history.assertNothingHasDisappeared(first());
+        acknowledged.putAll(history.add(workload(first()).write(name())));
         for (var other : stoppedClusters.entrySet()) {
             assertThat(other.getKey().listing())
                     .as("another cluster's directory")
@@ -255,14 +262,7 @@ final class CommandSequence {
     private void restart() throws Exception {
         var host = step.pick(controlPlane());
         boolean alone = !Action.JOIN.isIn(steps);
-        var option =
-                switch (step.variant()) {
-                    case "port" ->
-                            alone ? "--port=" + (7000 + step.choice()) : "--logging-format=json";
-                    case "release" -> alone ? "--kubernetes-version=1.36" : "--logging-format=text";
-                    case "rejected" -> "--service-cidr=192.168.77.0/24";
-                    default -> "--memory=%dMi".formatted(700 + step.choice());
-                };
+        var option = step.restartOption(alone);
         if (attemptAndRecover(host, step.is("rejected"), "restart", option) == Outcome.SUCCEEDED) {
             assertThat(step.is("rejected")).as("an option that cannot change").isFalse();
             assertThat(host.copyOf("config.yaml").text())
@@ -331,15 +331,22 @@ final class CommandSequence {
 
     private void backUp() throws Exception {
         var file = first().data.resolveSibling(name() + ".backup");
-        var outcome = attemptAndRecover(first(), false, "backup", file.toString());
+        var outcome = attemptAndRecover(first(), false, withPassphrase("backup", file.toString()));
         if (outcome == Outcome.SUCCEEDED || Files.exists(file)) {
             backups.add(saved(file.toString()));
         }
     }
 
+    private String[] withPassphrase(String... command) throws IOException {
+        return runsEarlierRelease() ? command : site.withPassphrase(command);
+    }
+
     private Saved saved(String name) throws IOException {
         return new Saved(
-                name, Map.copyOf(acknowledged), first().nodes(), first().copyOf(ModelHost.KEYS));
+                name,
+                Map.copyOf(acknowledged),
+                first().nodes(),
+                runsEarlierRelease() ? first().copyOf(ModelHost.KEYS) : null);
     }
 
     private void restore() throws Exception {
@@ -360,16 +367,20 @@ final class CommandSequence {
             hosts.clear();
             hosts.add(copy);
             snapshots.clear();
+            history.forget(); // the stopped directory has them
         }
-        if (attempt(first(), false, "restore", backup.name(), "--force") != Outcome.SUCCEEDED) {
+        var restore = withPassphrase("restore", backup.name(), "--force");
+        if (attempt(first(), false, restore) != Outcome.SUCCEEDED) {
             if (inPlace) {
                 first().recover("up");
                 assertThat(workload(first()).read(first())).isIn(acknowledged, backup.data());
                 first().kaptan("down").orThrow();
             }
-            first().kaptan("restore", backup.name(), "--force").orThrow();
+            first().kaptan(restore).orThrow();
         }
-        first().put(backup.keys());
+        if (backup.keys() != null) {
+            first().put(backup.keys());
+        }
         acknowledged = new TreeMap<>(backup.data());
         if (!inPlace && Action.JOIN.isIn(steps)) {
             first().kaptan("up", "--apiserver-advertise-address=" + first().host.address())
@@ -385,11 +396,7 @@ final class CommandSequence {
             return;
         }
         var file = site.directory.resolve(name() + ".kaptan").toString();
-        var passphrase =
-                "--passphrase-file="
-                        + Files.writeString(
-                                site.directory.resolve("passphrase"), "a long passphrase");
-        String[] export = {"snapshot", "export", file, passphrase};
+        var export = withPassphrase("snapshot", "export", file);
         underLoad(() -> {
             if (!step.is("export")
                     || attemptAndRecover(first(), false, export) != Outcome.SUCCEEDED) {
@@ -397,7 +404,7 @@ final class CommandSequence {
             }
         });
         var clone = site.newDirectory(first().host, build);
-        String[] up = {"up", "--from=" + file, passphrase};
+        var up = withPassphrase("up", "--from=" + file);
         if (!step.is("up")) {
             clone.kaptan(up).orThrow();
         } else if (attempt(clone, false, up) != Outcome.SUCCEEDED

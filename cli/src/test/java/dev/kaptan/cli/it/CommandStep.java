@@ -117,6 +117,18 @@ record CommandStep(Action action, String variant, Fault fault, int choice) {
                 .toList();
     }
 
+    /**
+     * @param alone whether the cluster has one host
+     */
+    String restartOption(boolean alone) {
+        return switch (variant) {
+            case "port" -> alone ? "--port=" + (7000 + choice) : "--logging-format=json";
+            case "release" -> alone ? "--kubernetes-version=1.36" : "--logging-format=text";
+            case "rejected" -> "--service-cidr=192.168.77.0/24";
+            default -> "--memory=%dMi".formatted(700 + choice);
+        };
+    }
+
     boolean is(String other) {
         return variant.equals(other);
     }

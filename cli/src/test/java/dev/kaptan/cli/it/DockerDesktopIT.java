@@ -229,8 +229,11 @@ class DockerDesktopIT {
     @Test
     @Order(7)
     void commandsReadAndWriteTheHostsFiles() {
-        succeed("kaptan kubectl create configmap kept");
-        assertThat(succeed("kaptan backup cluster.backup")).contains(" in cluster.backup ");
+        succeed(
+                "kaptan kubectl create configmap kept && kaptan kubectl create secret generic"
+                        + " kept");
+        assertThat(succeed("KAPTAN_PASSPHRASE=only-a-test kaptan backup cluster.backup"))
+                .contains(" in cluster.backup ", "includes the cluster's keys");
         succeed(
                 "kaptan kubectl delete configmap kept && kaptan down && kaptan restore"
                         + " cluster.backup --force && kaptan up");

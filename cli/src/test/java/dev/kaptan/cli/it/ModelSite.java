@@ -25,6 +25,12 @@ final class ModelSite implements AutoCloseable {
         this.directory = directory;
     }
 
+    String[] withPassphrase(String... command) throws IOException {
+        var file = Files.writeString(directory.resolve("passphrase"), "a long passphrase");
+        return Stream.concat(Stream.of(command), Stream.of("--passphrase-file=" + file))
+                .toArray(String[]::new);
+    }
+
     String name() {
         return "n" + ++names;
     }

@@ -29,7 +29,7 @@ class PowerCutIT {
             host.run("certificates", "renew");
             var authority = Files.readString(host.data.resolve("pki/ca.crt"));
             host.run("secrets", "rotate");
-            host.run("backup", backup);
+            host.run("backup", backup, "--without-keys");
             host.run("snapshot", "save", "one");
             host.writeSecret("later");
             host.writeVolume("later");

@@ -39,7 +39,7 @@ class PowerCutSeriesIT {
                 "up",
                 "snapshot save one",
                 "snapshot load one",
-                "backup FILE",
+                "backup FILE --without-keys",
                 "restore FILE --force",
                 "secrets rotate",
                 "secrets forget",
@@ -76,7 +76,7 @@ class PowerCutSeriesIT {
         host.writeSecret("old");
         host.writeVolume("old");
         host.run("snapshot", "save", "one");
-        host.run("backup", host.disk.root() + "/backup");
+        host.run("backup", host.disk.root() + "/backup", "--without-keys");
         host.writeSecret("new");
         host.writeVolume("new");
         Files.createDirectories(host.userKubeconfig.resolveSibling(""));

@@ -25,7 +25,9 @@ import dev.kaptan.state.restore.RestoredClusterState;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Tests snapshots and backups on the data directory of a stopped cluster with one volume. */
 @EnabledOnOs(OS.LINUX)
@@ -64,13 +67,20 @@ class RecoveryCommandsTest {
         Files.writeString(volume.resolve("rows"), "saved");
         new ClusterRootKeys(data).createMissing(Instant.now(), true);
         var store = new MvccStore();
-        var json = "{\"spec\":{\"local\":{\"path\":\"" + volume + "\"}}}";
-        store.apply(new KvOperation.Put(VOLUME_KEY, json.getBytes(UTF_8), 0, false, false, false));
+        addVolume(store, volume);
         RestoredClusterState.of(store, 1, "test").write(data.resolve("state"));
         new StoreTopology(data).record(1);
         var layout = new DataDirectoryLayout(data);
         Files.createFile(layout.storeCreated());
         check = new ExistingClusterCheck(layout);
+    }
+
+    private static void addVolume(MvccStore store, Path path) {
+        var key = "/registry/persistentvolumes/" + path.getFileName();
+        var json = "{\"spec\":{\"local\":{\"path\":\"" + path + "\"}}}";
+        store.apply(
+                new KvOperation.Put(
+                        key.getBytes(UTF_8), json.getBytes(UTF_8), 0, false, false, false));
     }
 
     private static int run(Path dataDirectory, Object command, String... args) {
@@ -89,29 +99,98 @@ class RecoveryCommandsTest {
         return new MemberDataDirectory(dataDirectory.resolve("state")).read();
     }
 
-    @Test
-    void aLoadReturnsTheVolumesToTheirSavedStateAndRemovesNewerOnes() throws IOException {
-        snapshot("save", "one");
-        FileTrees.delete(volume);
-        Files.createDirectory(volume.resolveSibling("pvc-2"));
+    private Path newerVolume(String rows) throws IOException {
+        var newer = Files.createDirectories(volume.resolveSibling("pvc-2"));
+        var store = store(data);
+        addVolume(store, newer);
+        FileTrees.delete(data.resolve("state"));
+        RestoredClusterState.of(store, 1, "test").write(data.resolve("state"));
+        return Files.writeString(newer.resolve("rows"), rows);
+    }
 
-        snapshot("load", "one");
-
-        assertThat(volume.resolve("rows")).hasContent("saved");
-        assertThat(DataDirectoryLayout.children(volume.getParent())).containsExactly("pvc-1");
-        assertThat(data.resolve("nodes/node-1/volumes.replaced")).doesNotExist();
+    /** Returns the command that a load prints for undoing it, as arguments of {@link #snapshot}. */
+    private String[] load(String name) throws IOException {
+        var undo =
+                Pattern.compile("To undo this: .* snapshot (load \\S+) --data-dir")
+                        .matcher(new StoreSnapshotRepository(data).load(name, 0, false));
+        assertThat(undo.find()).isTrue();
+        return undo.group(1).split(" ");
     }
 
     @Test
-    void aSnapshotWithoutVolumesLeavesNoClaimWithoutADirectory() throws IOException {
+    void everyLoadCanBeUndoneUntilTheUserFreesTheSpace() throws IOException {
+        snapshot("save", "one");
+        Files.writeString(volume.resolve("rows"), "first");
+        var newer = newerVolume("only here");
+        var undoFirst = load("one");
+        assertThat(volume.resolve("rows")).hasContent("saved");
+        assertThat(DataDirectoryLayout.children(volume.getParent())).containsExactly("pvc-1");
+        Files.writeString(volume.resolve("rows"), "second");
+        var undoSecond = load("one");
+
+        snapshot(undoFirst);
+        assertThat(volume.resolve("rows")).hasContent("first");
+        assertThat(newer).hasContent("only here");
+        snapshot(undoSecond);
+        assertThat(volume.resolve("rows")).hasContent("second");
+        assertThat(newer).doesNotExist();
+
+        assertThat(run(data, new SnapshotCommand(), "save", undoFirst[1])).isNotZero();
+        snapshot("delete", "--replaced");
+        snapshot("load", "one", "--discard");
+        assertThat(DataDirectoryLayout.children(data.resolve("snapshots"))).containsExactly("one");
+        assertThat(DataDirectoryLayout.children(data.resolve("nodes/node-1")))
+                .containsExactly("volumes");
+    }
+
+    @Test
+    void aSnapshotWithoutVolumesLeavesNoClaimWithoutADirectoryAndCanBeUndone() throws IOException {
         snapshot("save", "one", "--without-volumes");
         FileTrees.delete(volume);
-        Files.createDirectory(volume.resolveSibling("pvc-2"));
+        var newer = newerVolume("only here");
 
-        snapshot("load", "one");
-
+        var undo = load("one");
         assertThat(DataDirectoryLayout.children(volume.getParent())).containsExactly("pvc-1");
-        assertThat(data.resolve("nodes/node-1/volumes.replaced/pvc-2")).isDirectory();
+        Files.writeString(volume.resolve("rows"), "later");
+        load("one");
+
+        snapshot(undo);
+        assertThat(newer).hasContent("only here");
+        assertThat(volume.resolve("rows")).hasContent("later");
+    }
+
+    @Test
+    void aRestoreKeepsWhatItReplacesBeyondTheNextOne() throws Exception {
+        var file = backUp().toString();
+        var newer = newerVolume("only here");
+        for (int i = 0; i < 2; i++) {
+            assertThat(run(data, new RestoreCommand(), file, "--force")).isZero();
+        }
+        assertThat(newer).doesNotExist();
+
+        snapshot("load", "replaced-1");
+        assertThat(newer).hasContent("only here");
+    }
+
+    @Test
+    @Tag("integration")
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "needs root")
+    void aLoadKeepsTheVolumesIfTheSnapshotsAreOnAnotherFileSystem() throws IOException {
+        var disk = Files.createDirectory(data.resolve("snapshots")).toString();
+        ExternalCommand.of("mount", "-t", "tmpfs", "tmpfs", disk)
+                .run(Duration.ofMinutes(1))
+                .orThrow();
+        try {
+            snapshot("save", "one");
+            var newer = newerVolume("only here");
+            var undo = load("one");
+            assertThat(newer).doesNotExist();
+
+            snapshot(undo);
+            assertThat(newer).hasContent("only here");
+        } finally {
+            ExternalCommand.of("umount", disk).run(Duration.ofMinutes(1)).orThrow();
+        }
     }
 
     @Test
@@ -131,6 +210,8 @@ class RecoveryCommandsTest {
         assertThat(store(data).revision())
                 .isGreaterThan(RestoredClusterState.DEFAULT_REVISION_BUMP);
         assertThat(data.resolve("pki/encryption.yaml")).hasContent(keys);
+        assertThat(data.resolve("snapshots/replaced-1/damaged-state")).isNotEmptyDirectory();
+        assertThat(data.resolve("snapshots/replaced-1/nodes/node-1/volumes/pvc-1/rows")).exists();
     }
 
     @Test
@@ -139,7 +220,7 @@ class RecoveryCommandsTest {
         Files.move(data.resolve("snapshots/one"), data.resolve("snapshots/.one.old"));
 
         assertThat(new StoreSnapshotRepository(data).names()).containsExactly("one");
-        snapshot("load", "one");
+        snapshot("load", "one", "--discard");
         snapshot("save", "one");
         assertThat(DataDirectoryLayout.children(data.resolve("snapshots"))).containsExactly("one");
     }

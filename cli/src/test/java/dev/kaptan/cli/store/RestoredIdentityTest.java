@@ -322,7 +322,14 @@ class RestoredIdentityTest {
         assertThat(keys).hasContent(before);
         Files.createFile(file); // as mktemp leaves it
         for (int round = 0; round < 2; round++) {
-            assertThat(run(original, new BackupCommand(), file.toString(), member)).isZero();
+            assertThat(
+                            run(
+                                    original,
+                                    new BackupCommand(),
+                                    file.toString(),
+                                    member,
+                                    "--without-keys"))
+                    .isZero();
             assertThat(
                             run(
                                     original,

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cli.command.save.RestoreCommand;
 import dev.kaptan.cli.command.save.SnapshotCommand;
+import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import picocli.CommandLine;
 
@@ -197,6 +199,26 @@ class SavedVolumesTest {
             write(EMPTY_DIRS + "cache/rows", "later");
             assertThat(run(original, new SnapshotCommand(), "load", "before-the-start")).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--without-volumes=false", "--without-volumes"})
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "needs root")
+    void theEmptyDirOfANewerPodReturnsWhenALoadIsUndone(String flag) throws Exception {
+        backUp();
+        assertThat(run(original, new SnapshotCommand(), "save", "early", flag)).isZero();
+        put("pods/default/a", "{'metadata':{'uid':'%s'}}".formatted(UID));
+        FileTrees.delete(original.resolve("state"));
+        backUp();
+        write(EMPTY_DIRS + "cache/rows", "only here");
+
+        assertThat(run(original, new SnapshotCommand(), "load", "early")).isZero();
+        start(original);
+        assertThat(original.resolve(EMPTY_DIRS + "cache")).doesNotExist();
+
+        assertThat(run(original, new SnapshotCommand(), "load", "replaced-1")).isZero();
+        start(original);
+        assertThat(original.resolve(EMPTY_DIRS + "cache/rows")).hasContent("only here");
     }
 
     @ParameterizedTest

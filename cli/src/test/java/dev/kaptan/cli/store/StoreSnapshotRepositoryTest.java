@@ -15,6 +15,7 @@ import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.snapshot.SnapshotExporter;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.state.client.StoreClient;
+import dev.kaptan.state.restore.MemberDataDirectory;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -43,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Tests saving and loading snapshots of a running cluster, and the effect on its clients. */
 @Tag("integration")
@@ -135,6 +137,11 @@ class StoreSnapshotRepositoryTest {
                     .as("a client's cache is out of date")
                     .isEqualTo(410);
         }
+        var undone = Pattern.compile("snapshot (load \\S+)");
+        write("newest");
+        var undo = undone.matcher(sendRequest("load clean")).results().findFirst().orElseThrow();
+        assertThat(sendRequest(undo.group(1))).startsWith("0\n");
+        assertThat(value()).isEqualTo("newest");
     }
 
     /** Returns the status code with which the server closes the watch. */
@@ -271,10 +278,9 @@ class StoreSnapshotRepositoryTest {
         long reached = 0;
         for (int i = 0; i < 2; i++) {
             assertThat(run(new RestoreCommand(), file, "--force")).isZero();
-            assertThat(snapshots.stoppedStoreRevision())
-                    .as("restored twice")
-                    .isGreaterThan(reached);
-            reached = snapshots.stoppedStoreRevision();
+            long revision = new MemberDataDirectory(data.resolve("state")).read().revision();
+            assertThat(revision).as("restored twice").isGreaterThan(reached);
+            reached = revision;
         }
         cluster.start();
         snapshots.delete("keys");

@@ -61,6 +61,7 @@ class DurableFilesRuleTest {
                     entry("ContainerCluster", SCRATCH),
                     entry("ImageLoader", SCRATCH),
                     entry("DeepDirectories", SCRATCH),
+                    entry("ReplacedState", SCRATCH),
                     entry("DockerLayerReader", SCRATCH),
                     entry("SnapshotExporter", SCRATCH),
                     entry("SnapshotFile", "opens its RandomAccessFile only for reading"),

@@ -86,7 +86,7 @@ public final class UpCommand implements Callable<Integer> {
                             .formatted(cluster.command("join"), cluster.command("reset")));
         }
         if (from != null) {
-            request = request.from(from, () -> passphrase.read(false), sharing.isAgreed());
+            request = request.from(from, () -> passphrase.read(false, ""), sharing.isAgreed());
         }
         int code = options.complete(request, ClusterPlace.of(request).start(request));
         if (code == 0 && !requirements.isEmpty()) {

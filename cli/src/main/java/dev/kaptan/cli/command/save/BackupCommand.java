@@ -1,7 +1,9 @@
 package dev.kaptan.cli.command.save;
 
+import dev.kaptan.cli.options.PassphraseOptions;
 import dev.kaptan.cli.options.StoreOptions;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.BackupKeys;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.admin.ClusterBackup;
 
@@ -20,7 +22,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "backup",
         description = {
-            "Back up the store, the volumes and the options to a file.",
+            "Back up the store, the volumes, the options and the keys to a file.",
+            "The keys are encrypted with a passphrase, which a cluster with Secrets needs.",
             "The backup is consistent at one revision and is verified. The cluster keeps running,"
                     + " but Pods are paused while their volumes are copied."
         },
@@ -45,9 +48,35 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(names = "--without-volumes", description = "Back up no volume data, and pause no Pod")
     private boolean withoutVolumes;
 
+    @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
+
+    @Option(
+            names = BackupKeys.OMIT_FLAG,
+            description = "Leave out the keys, without which its Secrets are unreadable")
+    private boolean withoutKeys;
+
+    @Option(
+            names = BackupKeys.CONFIG_FLAG,
+            paramLabel = "FILE",
+            description =
+                    "Encryption configuration of the API gateways; defaults to the one in the data"
+                            + " directory")
+    private @Nullable Path encryptionConfig;
+
+    /** Returns null if the backup gets no keys. */
+    public @Nullable String readPassphrase() throws IOException {
+        return withoutKeys ? null : passphrase.readIfGiven(true);
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var backup = ClusterBackup.to(file);
+        if (withoutKeys && (passphrase.hasFile() || encryptionConfig != null)) {
+            throw new UserException(
+                    BackupKeys.OMIT_FLAG + " takes no passphrase and no encryption configuration");
+        }
+        var backup =
+                ClusterBackup.to(
+                        file, new BackupKeys(this::readPassphrase, encryptionConfig, withoutKeys));
         if (memberDirectory != null && store.hasEndpoints()) {
             throw new UserException("--endpoints and --member-dir are mutually exclusive");
         }

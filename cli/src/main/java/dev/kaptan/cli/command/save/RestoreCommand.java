@@ -4,6 +4,7 @@ import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.PassphraseOptions;
 import dev.kaptan.cli.options.SharedVolumeOptions;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.standalone.admin.BackupKeys;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.admin.ClusterRestorer;
 import dev.kaptan.standalone.platform.Platform;
@@ -28,7 +29,7 @@ import java.util.concurrent.Callable;
         name = "restore",
         description = {
             "Restore the store and the volumes of a stopped cluster from a backup.",
-            "A new data directory also gets its node names and options.",
+            "A new data directory also gets its node names, options and keys.",
             "Resource versions never go backwards."
         },
         footer = "  kaptan down && kaptan restore cluster.backup --force")
@@ -64,7 +65,9 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "Amount to add to the backup's revision")
     private long bump;
 
-    @Option(names = "--force", description = "Replace an existing store, and keep a copy of it")
+    @Option(
+            names = "--force",
+            description = "Replace an existing store, and keep it with its volumes as a snapshot")
     private boolean force;
 
     @Option(
@@ -73,23 +76,54 @@ public final class RestoreCommand implements Callable<Integer> {
                     "Confirm that the other control plane nodes are permanently gone or reset")
     private boolean alone;
 
+    @Option(
+            names = BackupKeys.OMIT_FLAG,
+            description = "Restore no keys, and need no passphrase for them")
+    private boolean withoutKeys;
+
+    @Option(
+            names = BackupKeys.CONFIG_FLAG,
+            paramLabel = "FILE",
+            description =
+                    "Only add the encryption keys to this file, for gateways that run as separate"
+                            + " processes")
+    private @Nullable Path encryptionConfig;
+
     @Mixin private PassphraseOptions passphrase = new PassphraseOptions();
 
     @Mixin private SharedVolumeOptions sharing = new SharedVolumeOptions();
+
+    /** Returns null if the user gives none, which the restore may not need. */
+    public @Nullable String readPassphrase() throws IOException {
+        return withoutKeys ? null : passphrase.readIfGiven(false);
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (bump < 0) {
             throw new UserException("--bump-revision must not be negative: " + bump);
         }
-        var restorer = new ClusterRestorer(file, token, bump, force);
+        if (encryptionConfig != null && (withoutKeys || memberDirectory != null)) {
+            throw new UserException(
+                    BackupKeys.CONFIG_FLAG
+                            + " restores only the keys: run it as a command of its own");
+        }
+        var restorer = new ClusterRestorer(file, token, bump, force, !withoutKeys);
         try (var _ = Platform.current().createPrivateFiles()) {
-            if (memberDirectory != null) {
+            if (encryptionConfig != null) {
+                restorer.restoreEncryptionKeys(
+                        encryptionConfig.toAbsolutePath(), () -> passphrase.read(false, ""));
+            } else if (memberDirectory != null) {
                 restorer.restoreMember(memberDirectory.toAbsolutePath().normalize());
             } else {
                 var cluster = selector.cluster();
                 restorer.restoreCluster(
-                        cluster, () -> passphrase.read(false), sharing.isAgreed(), alone);
+                        cluster,
+                        () ->
+                                passphrase.read(
+                                        false, ", or restore a backup " + BackupKeys.OMIT_FLAG),
+                        sharing.isAgreed(),
+                        alone);
                 System.out.println(
                         "Run " + cluster.command("up") + " to start the restored cluster.");
             }

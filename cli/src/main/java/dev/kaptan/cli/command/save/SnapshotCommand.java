@@ -28,12 +28,14 @@ import java.util.concurrent.Callable;
         description = {
             "Save and load named states of a cluster: its objects and its volumes.",
             "A snapshot can be loaded any number of times, whether the cluster is running or not.",
+            "A load keeps the state that it replaces as the snapshot replaced-N.",
             "Export writes the current state to a file, from which kaptan up --from starts clones."
         },
         footer = {
             "  kaptan snapshot save clean",
             "  kaptan snapshot load clean",
             "  kaptan snapshot list",
+            "  kaptan snapshot delete --replaced",
             "  kaptan snapshot export prepared.kaptan --images"
         })
 @ClusterAccess(ClusterAccess.Need.NODES)
@@ -68,6 +70,14 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Option(names = "--without-volumes", description = "Save only the objects, and pause no Pod")
     private boolean withoutVolumes;
 
+    @Option(names = "--discard", description = "Load, and delete the state that this replaces")
+    private boolean discard;
+
+    @Option(
+            names = "--replaced",
+            description = "Delete all states that loads and restores have replaced")
+    private boolean replaced;
+
     @Option(names = "--images", description = "Also export the images that the objects name")
     private boolean images;
 
@@ -81,7 +91,13 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
 
-        if (action != Action.LIST && name.isEmpty()) {
+        if (discard && action != Action.LOAD) {
+            throw new UserException("--discard applies only to load");
+        }
+        if (replaced && (action != Action.DELETE || !name.isEmpty())) {
+            throw new UserException("--replaced applies only to delete, in place of a name");
+        }
+        if (action != Action.LIST && name.isEmpty() && !replaced) {
             throw new UserException(
                     isExport()
                             ? "specify a file: kaptan snapshot export FILE"
@@ -95,9 +111,10 @@ public final class SnapshotCommand implements Callable<Integer> {
             System.out.println(
                     switch (action) {
                         case LIST -> snapshots.list();
-                        case DELETE -> snapshots.delete(name);
+                        case DELETE ->
+                                replaced ? snapshots.deleteReplaced() : snapshots.delete(name);
                         case SAVE -> snapshots.save(name, !withoutVolumes);
-                        case LOAD -> snapshots.load(name);
+                        case LOAD -> snapshots.load(name, discard);
                         case EXPORT ->
                                 snapshots.export(
                                         Path.of(name),
@@ -118,6 +135,8 @@ public final class SnapshotCommand implements Callable<Integer> {
         if (noPassphrase && passphrase.hasFile()) {
             throw new UserException("--no-passphrase and --passphrase-file are mutually exclusive");
         }
-        return noPassphrase ? null : passphrase.read(true);
+        return noPassphrase
+                ? null
+                : passphrase.read(true, ", or leave them readable with --no-passphrase");
     }
 }

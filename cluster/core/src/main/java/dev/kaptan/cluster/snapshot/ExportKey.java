@@ -3,8 +3,12 @@ package dev.kaptan.cluster.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.encryption.StoredValueCipher;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.Sha256;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -14,7 +18,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Derives the key of an export's Secrets from a passphrase, with PBKDF2-HMAC-SHA256 (RFC 8018).
+ * Derives the key of an export's Secrets, or of a backup's keys, from a passphrase, with
+ * PBKDF2-HMAC-SHA256 (RFC 8018).
  *
  * @param check the SHA-256 of the key, which tells a wrong passphrase from a damaged Secret
  */
@@ -55,6 +60,19 @@ public record ExportKey(String salt, int iterations, String check) {
             throw new UserException("the passphrase is wrong");
         }
         return StoredValueCipher.ofKey("export", key);
+    }
+
+    /** Parses the output of {@link #toJson}. */
+    public static ExportKey of(JsonNode json) {
+        return new ExportKey(
+                Json.text(json, "salt"),
+                json.path("iterations").asInt(0),
+                Json.text(json, "check"));
+    }
+
+    /** Returns its form in a file. */
+    public ObjectNode toJson() {
+        return Json.object().put("salt", salt).put("iterations", iterations).put("check", check);
     }
 
     private static byte[] derive(String passphrase, String salt, int iterations) {

@@ -33,6 +33,9 @@ public final class SnapshotFile {
     /** The entry with the backup of the store. */
     public static final String STATE = "state";
 
+    /** The entry with the encrypted keys of a backup. */
+    public static final String KEYS = "keys.json";
+
     /** The entry with the container images. */
     public static final String IMAGES = "images.tar";
 
@@ -42,7 +45,7 @@ public final class SnapshotFile {
     /** Starts the name of the directory with the deeply nested parts of volumes. */
     public static final String DEEP = "deep-";
 
-    private static final Set<String> FILES = Set.of(SnapshotManifest.FILE, STATE, IMAGES);
+    private static final Set<String> FILES = Set.of(SnapshotManifest.FILE, STATE, KEYS, IMAGES);
 
     /** The directories that Kaptan itself follows. No link may take their place. */
     private static final Pattern STRUCTURE =

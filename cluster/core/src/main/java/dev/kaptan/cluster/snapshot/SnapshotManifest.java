@@ -134,12 +134,7 @@ public record SnapshotManifest(
                 ClusterIpFamily.parse(Json.text(tree, "ipFamily")),
                 options,
                 tree.path("exported").asBoolean(false),
-                key.isMissingNode()
-                        ? null
-                        : new ExportKey(
-                                Json.text(key, "salt"),
-                                key.path("iterations").asInt(0),
-                                Json.text(key, "check")));
+                key.isMissingNode() ? null : ExportKey.of(key));
     }
 
     private static @Nullable IpPrefix cidr(ObjectNode tree, String field) {
@@ -161,10 +156,7 @@ public record SnapshotManifest(
         var saved = tree.putObject("options");
         new TreeMap<>(options).forEach(saved::put);
         if (key != null) {
-            tree.putObject("passphrase")
-                    .put("salt", key.salt())
-                    .put("iterations", key.iterations())
-                    .put("check", key.check());
+            tree.set("passphrase", key.toJson());
         }
         return new String(Json.bytes(tree), UTF_8) + "\n";
     }

@@ -104,7 +104,7 @@ public record CloneSource(
             new NewClusterIdentity(held.path(), cluster.name()).create(manifest, flags);
             var result =
                     new SnapshotRestorer(held.path())
-                            .replace(saved, manifest, 1, "kaptan-" + UUID.randomUUID());
+                            .replace(saved, manifest, _ -> 1, "kaptan-" + UUID.randomUUID());
             new StoreTopology(held.path()).record(1);
             result.notes().forEach(System.out::println);
             NewClusterIdentity.omittedOptions(manifest, flags.keySet())

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.admin;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
@@ -18,6 +19,7 @@ import dev.kaptan.standalone.pki.EncryptionKeyFile;
 import dev.kaptan.standalone.run.LeftoverServiceRulesCleaner;
 import dev.kaptan.standalone.snapshot.NewClusterIdentity;
 import dev.kaptan.standalone.snapshot.SavedCluster;
+import dev.kaptan.standalone.snapshot.SealedKeys;
 import dev.kaptan.standalone.snapshot.SnapshotRestorer;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
 import dev.kaptan.standalone.snapshot.volumes.VolumeData;
@@ -43,8 +45,10 @@ import java.util.UUID;
  * @param token names the new cluster; null generates one
  * @param bump what is added to the backup's revision
  * @param force whether to replace an existing store
+ * @param withKeys whether to restore the keys that the backup holds
  */
-public record ClusterRestorer(Path file, @Nullable String token, long bump, boolean force) {
+public record ClusterRestorer(
+        Path file, @Nullable String token, long bump, boolean force, boolean withKeys) {
     /**
      * Restores a stopped cluster, or creates one.
      *
@@ -58,11 +62,23 @@ public record ClusterRestorer(Path file, @Nullable String token, long bump, bool
             throws IOException, InterruptedException {
         cluster.requireStopped();
         DataDirectoryMarker.claimExisting(cluster.directory());
+        if (SealedKeys.isFile(file)) {
+            var keys = keysIn(SealedKeys.read(Files.newInputStream(file)), passphrase);
+            try (var held = DataDirectory.open(cluster.directory())) {
+                keys.writeToCluster(held.path());
+            }
+            return;
+        }
         var saved = SavedCluster.read(file);
         saved.unlock(passphrase);
-        if (!shareVolumes && NewClusterIdentity.isCopy(saved.identity(""), cluster.directory())) {
+        boolean copy = NewClusterIdentity.isCopy(saved.identity(""), cluster.directory());
+        if (copy && !shareVolumes) {
             saved.requireOwnVolumes(cluster.directory());
         }
+        var keys =
+                withKeys
+                        ? RestoredKeys.forCluster(saved, cluster.directory(), copy, passphrase)
+                        : RestoredKeys.NONE;
         try (var held = DataDirectory.open(cluster.directory())) {
             if (!alone) {
                 ControlPlaneConfig.requireSingleNode(
@@ -73,11 +89,34 @@ public record ClusterRestorer(Path file, @Nullable String token, long bump, bool
             new VolumeData(held.path()).replacer().finish();
             int members = new StoreTopology(held.path()).members();
             requireReplaceable(held.path(), StoreMember.directories(members));
-            restoreCluster(cluster, saved, members);
+            restoreCluster(cluster, saved, keys, members);
         }
     }
 
-    private void restoreCluster(ClusterHandle cluster, SavedCluster saved, int members)
+    private static RestoredKeys keysIn(SealedKeys sealed, IOSupplier<String> passphrase)
+            throws IOException {
+        return new RestoredKeys(sealed.open(passphrase.get()));
+    }
+
+    /**
+     * Adds the encryption keys of the backup to the configuration of gateways that run as separate
+     * processes.
+     */
+    public void restoreEncryptionKeys(Path config, IOSupplier<String> passphrase)
+            throws IOException {
+        var sealed =
+                SealedKeys.isFile(file)
+                        ? SealedKeys.read(Files.newInputStream(file))
+                        : SealedKeys.in(
+                                SnapshotFile.isArchive(file) ? SnapshotFile.open(file) : null);
+        if (sealed == null) {
+            throw new UserException(file + " holds no keys");
+        }
+        keysIn(sealed, passphrase).writeEncryptionKeys(config);
+    }
+
+    private void restoreCluster(
+            ClusterHandle cluster, SavedCluster saved, RestoredKeys keys, int members)
             throws IOException, InterruptedException {
         var directory = cluster.directory();
         var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
@@ -89,13 +128,14 @@ public record ClusterRestorer(Path file, @Nullable String token, long bump, bool
                         && !Files.exists(cluster.layout().storeCreated())
                         && !cluster.hasSharedControlPlane();
         var origin = isNew ? adoptIdentity(cluster, saved) : checkIdentity(cluster, saved);
+        keys.writeToCluster(directory);
         createKeysOfNewDirectory(directory, needed);
-        long minRevision = new StoreSnapshotRepository(directory).stoppedStoreRevision();
+
         var result =
                 restorer.replace(
                         saved,
                         origin,
-                        bump == 0 ? 0 : Math.max(bump, minRevision + 1 - revision),
+                        previous -> bump == 0 ? 0 : Math.max(bump, previous + 1 - revision),
                         name);
         report(result.state(), revision);
         if (result.volumes() > 0) {
@@ -109,6 +149,10 @@ public record ClusterRestorer(Path file, @Nullable String token, long bump, bool
             plane.asSingleMember(name).write(directory);
         }
         reportMissingKeys(directory, needed);
+        if (result.replaced() != null) {
+            System.out.println(
+                    new StoreSnapshotRepository(directory).describeReplaced(result.replaced()));
+        }
     }
 
     /** Runs before the store is written, so that a crash leaves none without its identity. */
@@ -225,6 +269,11 @@ public record ClusterRestorer(Path file, @Nullable String token, long bump, bool
         restored.write(staged.stage(names.getFirst()));
         staged.commit(names);
         report(restored, backup.revision());
+        if (withKeys && SealedKeys.in(saved.archive()) != null) {
+            System.out.printf(
+                    "If the gateways have lost their keys, run: kaptan restore %s %s FILE%n",
+                    file, BackupKeys.CONFIG_FLAG);
+        }
     }
 
     private void requireReplaceable(Path parent, List<String> names) throws IOException {
@@ -232,10 +281,8 @@ public record ClusterRestorer(Path file, @Nullable String token, long bump, bool
             if (!force && !isEmpty(parent.resolve(name))) {
                 throw new UserException(
                         parent.resolve(name)
-                                + " already contains a store: use --force to replace it and keep it"
-                                + " as "
-                                + name
-                                + ".replaced");
+                                + " already contains a store: use --force to replace it, and keep a"
+                                + " copy");
             }
         }
     }

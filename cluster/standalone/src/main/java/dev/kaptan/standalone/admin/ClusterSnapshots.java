@@ -56,13 +56,20 @@ public final class ClusterSnapshots {
                 : request(withVolumes ? "save" : "save-objects", name);
     }
 
-    public String load(String name) throws IOException {
+    public String deleteReplaced() throws IOException {
+        return repository.deleteReplaced();
+    }
+
+    /**
+     * @param discard whether to delete the state that the snapshot replaces
+     */
+    public String load(String name, boolean discard) throws IOException {
         if (!cluster.state().isStopped()) {
-            return request("load", name);
+            return request(discard ? "load-and-discard" : "load", name);
         }
         ControlPlaneConfig.requireSingleNode(cluster.directory(), "cannot load a snapshot");
         try (var _ = DataDirectory.open(cluster.directory())) {
-            return repository.load(name);
+            return repository.load(name, 0, discard);
         }
     }
 

@@ -215,7 +215,9 @@ public final class EncryptionKeys {
         System.out.println(
                 before.isEmpty()
                         ? "All keys are in use."
-                        : "Removed " + String.join(", ", before) + ": older backups need them.");
+                        : "Removed "
+                                + String.join(", ", before)
+                                + ": backups without keys may need them.");
         return 0;
     }
 }

@@ -18,9 +18,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /**
  * The keys that cannot be replaced without loss: the CAs, the service account key and the
@@ -28,7 +31,8 @@ import java.util.Map;
  */
 public record ClusterRootKeys(Path dataDirectory) {
 
-    static final String ENCRYPTION = "encryption.yaml";
+    /** The name of the file with the encryption keys. */
+    public static final String ENCRYPTION = "encryption.yaml";
 
     private static final Duration WARN_BEFORE = Duration.ofDays(365);
 
@@ -64,6 +68,54 @@ public record ClusterRootKeys(Path dataDirectory) {
                 PemFiles.readKey(file(authority.key)));
     }
 
+    /** Returns the contents of those that exist, by their paths relative to {@code pki}. */
+    public Map<String, String> readAll() throws IOException {
+        var files = new HashMap<String, String>();
+        for (var name : ControlPlaneKeys.NAMES) {
+            if (!isMissing(name)) {
+                files.put(name, Files.readString(file(name)));
+            }
+        }
+        return files;
+    }
+
+    /**
+     * Returns whether {@link #restoreMissing} could restore anything from files with these names.
+     */
+    public boolean lacksAnyOf(Set<String> names) {
+        return ControlPlaneKeys.NAMES.stream().filter(names::contains).anyMatch(this::isMissing);
+    }
+
+    /**
+     * Writes the missing files from the result of {@link #readAll}, unless the other half of a key
+     * pair differs from the saved one.
+     *
+     * @return the names of the files that were written
+     */
+    public List<String> restoreMissing(Map<String, String> saved) throws IOException {
+        var present = readAll();
+        var foreign =
+                present.keySet().stream()
+                        .filter(name -> !Objects.equals(present.get(name), saved.get(name)))
+                        .map(ClusterRootKeys::stem)
+                        .toList();
+        var names =
+                ControlPlaneKeys.NAMES.stream()
+                        .filter(name ->
+                                saved.containsKey(name)
+                                        && isMissing(name)
+                                        && !foreign.contains(stem(name)))
+                        .toList();
+        var files = new LinkedHashMap<Path, String>();
+        names.forEach(name -> files.put(file(name), saved.get(name)));
+        DurableFiles.writeAll(files);
+        return names;
+    }
+
+    private static String stem(String name) {
+        return name.substring(0, name.lastIndexOf('.'));
+    }
+
     /**
      * Checks that no key is missing.
      *
@@ -75,8 +127,8 @@ public record ClusterRootKeys(Path dataDirectory) {
             return;
         }
         throw new IOException(
-                ("the cluster exists, but %s lacks %s: restore it from your copy of that directory"
-                                + " or from another control plane node%s. If it is lost, kaptan"
+                ("the cluster exists, but %s lacks %s: restore a backup, or copy it"
+                                + " from another control plane node%s. If it is lost, kaptan"
                                 + " certificates recreate creates a new one, and %s")
                         .formatted(
                                 file(""),

@@ -1,11 +1,13 @@
 package dev.kaptan.standalone.pki;
 
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,6 +18,20 @@ public record EncryptionKeyFile(Path path) {
 
     public String text() throws IOException {
         return Files.readString(path);
+    }
+
+    /**
+     * Adds the keys of another configuration that stored values need. A missing file becomes a copy
+     * of the other.
+     *
+     * @param needed key names as returned by {@link EncryptionConfigEditor#keyNameOf}
+     */
+    public void addKeysOf(String other, Set<String> needed) throws IOException {
+        if (path.toFile().length() == 0) {
+            DurableFiles.write(path, other);
+        } else {
+            change(own -> EncryptionConfigEditor.withKeysOf(own, other, needed), List.of());
+        }
     }
 
     /**

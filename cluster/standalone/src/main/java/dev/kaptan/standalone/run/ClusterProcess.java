@@ -220,7 +220,12 @@ public final class ClusterProcess {
     private Runnable replaceStore(RestartReason.LoadSnapshot load) throws IOException {
         var request = load.request();
         try {
-            var loaded = snapshots().load(request.name(), load.revision());
+            var loaded =
+                    snapshots()
+                            .load(
+                                    request.name(),
+                                    load.revision(),
+                                    request.action().equals("load-and-discard"));
             return () -> request.succeed(loaded);
         } catch (IOException | RuntimeException e) {
             new VolumeData(options.dataDirectory()).replacer().finish();
@@ -350,7 +355,7 @@ public final class ClusterProcess {
             throw new UserException(
                     "this cluster uses an external etcd: save it with etcdctl snapshot");
         }
-        if (request.action().equals("load")) {
+        if (request.action().startsWith("load")) {
             ControlPlaneConfig.requireSingleNode(options.dataDirectory(), "cannot load a snapshot");
             snapshots().verify(request.name());
             return new RestartReason.LoadSnapshot(request, cluster.revision());

@@ -32,8 +32,9 @@ final class ControlRequestQueue implements AutoCloseable {
     /**
      * A request whose client is waiting for the response.
      *
-     * @param action {@code save}, {@code save-objects} or {@code load} for a snapshot, {@code open}
-     *     to let other control plane nodes join, or {@code sync} to wait for the earlier requests
+     * @param action {@code save}, {@code save-objects}, {@code load} or {@code load-and-discard}
+     *     for a snapshot, {@code open} to let other control plane nodes join, or {@code sync} to
+     *     wait for the earlier requests
      * @param name the name of the snapshot; empty for the other actions
      */
     record Request(
@@ -89,7 +90,8 @@ final class ControlRequestQueue implements AutoCloseable {
     private static List<String> submit(
             BlockingQueue<Request> queue, List<String> fields, Consumer<String> progress)
             throws IOException, InterruptedException {
-        if (!Set.of("save", "save-objects", "load", "open", "sync").contains(fields.getFirst())) {
+        if (!Set.of("save", "save-objects", "load", "load-and-discard", "open", "sync")
+                .contains(fields.getFirst())) {
             throw new UserException(
                     "the cluster does not support the request " + fields.getFirst());
         }

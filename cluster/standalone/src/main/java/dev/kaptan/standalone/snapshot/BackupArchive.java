@@ -157,7 +157,12 @@ public final class BackupArchive implements AutoCloseable {
     }
 
     private void writeEntries(OutputStream out) throws IOException, InterruptedException {
-        for (var name : List.of(SnapshotManifest.FILE, SnapshotFile.STATE, SnapshotFile.IMAGES)) {
+        for (var name :
+                List.of(
+                        SnapshotManifest.FILE,
+                        SnapshotFile.STATE,
+                        SnapshotFile.KEYS,
+                        SnapshotFile.IMAGES)) {
             if (Files.exists(directory.resolve(name))) {
                 writeFile(name, out);
             }

@@ -119,7 +119,7 @@ public record RestoredStoreAdapter(ClusterOptions options) {
         for (var name : names) {
             state.write(staged.stage(name));
         }
-        staged.commitAndDiscard(names);
+        staged.commitAndDiscard(List.of(), names);
     }
 
     private void adapt(StoredObjects objects, SnapshotManifest origin) throws IOException {

@@ -51,9 +51,7 @@ public record SnapshotWriter(Path dataDirectory) {
     public BackupFile.Summary write(
             Path into, @Nullable StoreClient store, boolean withVolumes, Consumer<String> warnings)
             throws IOException {
-        // A restored store that has not started yet still belongs to its origin.
-        var origin = RestoredStoreAdapter.origin(dataDirectory);
-        var manifest = origin == null ? describe() : origin;
+        var manifest = identity();
         boolean copiesVolumes = withVolumes && VolumeData.isSupported();
         var member = new MemberDataDirectory(dataDirectory.resolve(StoreMember.directory(0)));
         var stopped = store == null ? member.read() : new MvccStore();
@@ -140,6 +138,12 @@ public record SnapshotWriter(Path dataDirectory) {
                 begun.close();
             }
         }
+    }
+
+    /** Returns the store's identity. A restored store that has not started yet has its origin's. */
+    SnapshotManifest identity() throws IOException {
+        var origin = RestoredStoreAdapter.origin(dataDirectory);
+        return origin == null ? describe() : origin;
     }
 
     /** Returns the cluster's present identity. */

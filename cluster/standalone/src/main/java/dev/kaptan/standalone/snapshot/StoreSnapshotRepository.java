@@ -8,18 +8,18 @@ import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.snapshot.volumes.DisplacedVolumes;
 import dev.kaptan.standalone.snapshot.volumes.VolumeData;
 import dev.kaptan.standalone.store.BackupEncryptionKeys;
+import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.HeapLimitCalculator;
+import dev.kaptan.standalone.supervisor.install.Installation;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +36,6 @@ import java.util.function.Consumer;
  * rotation.
  */
 public record StoreSnapshotRepository(Path dataDirectory) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(StoreSnapshotRepository.class);
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9_.]{0,62}";
     private static final String STATE = "state";
@@ -92,6 +90,11 @@ public record StoreSnapshotRepository(Path dataDirectory) {
             boolean withVolumes,
             Consumer<String> warnings)
             throws IOException {
+        if (ReplacedState.isName(name)) {
+            throw new UserException(
+                    "names like %s are reserved for the states that a load replaces"
+                            .formatted(name));
+        }
         var previous = directory(name);
         var unfinished = unfinished(name);
         remove(unfinished);
@@ -135,8 +138,12 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         return text;
     }
 
+    private static int countVolumes(Path snapshot) throws IOException {
+        return VolumeData.count(snapshot) + DisplacedVolumes.countSetAside(snapshot);
+    }
+
     private static String describeVolumes(Path snapshot) throws IOException {
-        int count = VolumeData.count(snapshot);
+        int count = countVolumes(snapshot);
         return count == 0 ? "" : ", and " + count + (count == 1 ? " volume" : " volumes");
     }
 
@@ -209,12 +216,14 @@ public record StoreSnapshotRepository(Path dataDirectory) {
 
     /**
      * Replaces the store and the volumes with a snapshot; all services must be stopped. The
-     * previous store is kept until the next load.
+     * previous store may be damaged or lost.
      *
-     * @param revision the previous store's revision; the new store continues above it, so that no
-     *     resourceVersion is reused
+     * @param revision the previous store's revision, or 0 if it is unknown; the new store continues
+     *     above it, so that no resourceVersion is reused
+     * @param discard whether to delete the previous state, instead of keeping it as a snapshot
      */
-    public String load(String name, long revision) throws IOException {
+    public String load(String name, long revision, boolean discard) throws IOException {
+        new VolumeData(dataDirectory).replacer().finish();
         var saved = read(name);
         var snapshot = saved.store();
         var restorer = new SnapshotRestorer(dataDirectory);
@@ -223,17 +232,14 @@ public record StoreSnapshotRepository(Path dataDirectory) {
             restorer.addMissingNodes(saved.manifest());
         }
         restoreKeys(name, snapshot);
-        var revisionBump = Math.max(0, revision - snapshot.revision()) + REVISION_MARGIN;
+        DisplacedVolumes.bringBack(directory(name), dataDirectory);
         var result =
                 restorer.replace(
                         saved,
                         saved.directory(),
                         origin(saved),
-                        revisionBump,
+                        previous -> revisionBump(snapshot.revision(), Math.max(previous, revision)),
                         "kaptan-" + UUID.randomUUID());
-        if (saved.directory() != null) {
-            new VolumeData(dataDirectory).discardReplaced();
-        }
         var lines = new ArrayList<>(result.notes());
         lines.addFirst(
                 "Loaded %s: %d keys%s."
@@ -241,20 +247,34 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                                 name,
                                 snapshot.view().keyCount(),
                                 describeVolumes(directory(name))));
+        if (result.replaced() != null && discard) {
+            delete(result.replaced());
+        } else if (result.replaced() != null) {
+            lines.add(describeReplaced(result.replaced()));
+        }
         return String.join("\n", lines);
     }
 
+    private static long revisionBump(long saved, long previous) {
+        return REVISION_MARGIN
+                + (previous == 0
+                        ? RestoredClusterState.DEFAULT_REVISION_BUMP
+                        : Math.max(0, previous - saved));
+    }
+
     /**
-     * Like {@link #load(String, long)}, on a stopped cluster, whose store may be damaged or lost.
+     * Says how to return to the state that a load or a restore has replaced, and how to free its
+     * space.
      */
-    public String load(String name) throws IOException {
-        long revision = stoppedStoreRevision();
-        return load(
-                name,
-                revision > 0
-                        ? revision
-                        : read(name).store().revision()
-                                + RestoredClusterState.DEFAULT_REVISION_BUMP);
+    public String describeReplaced(String name) {
+        var cluster = new ClusterHandle(Installation.current(), dataDirectory);
+        var kept =
+                Files.exists(directory(name).resolve(STATE))
+                        ? "The previous state is kept as the snapshot %s.\n  To undo this:   %s"
+                                .formatted(name, cluster.command("snapshot load " + name))
+                        : "The previous store was unreadable. What is left of it and the volumes are kept in %s."
+                                .formatted(directory(name));
+        return kept + "\n  To free space:  " + cluster.command("snapshot delete --replaced");
     }
 
     /**
@@ -263,29 +283,9 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      */
     private void restoreKeys(String name, MvccStore snapshot) throws IOException {
         var saved = directory(name).resolve(KEYS);
-        if (Files.exists(saved) && keys().path().toFile().length() == 0) {
-            DurableFiles.write(keys().path(), Files.readString(saved));
-        } else if (Files.exists(saved)) {
-            var then = Files.readString(saved);
-            var needed = BackupEncryptionKeys.of(snapshot.view());
-            keys().change(now -> EncryptionConfigEditor.withKeysOf(now, then, needed), List.of());
+        if (Files.exists(saved)) {
+            keys().addKeysOf(Files.readString(saved), BackupEncryptionKeys.of(snapshot.view()));
         }
-    }
-
-    /** Returns the revision of a stopped cluster's store, or 0 if no member's data is readable. */
-    public long stoppedStoreRevision() {
-        for (var name : DataDirectoryLayout.STORES) {
-            var directory = dataDirectory.resolve(name);
-            try {
-                if (Files.exists(directory)) {
-                    return new MemberDataDirectory(directory).read().revision();
-                }
-            } catch (IOException | RuntimeException damaged) {
-                // Recovery must not depend on the data that it replaces.
-                LOG.debug("cannot read the revision in {}", directory, damaged);
-            }
-        }
-        return 0;
     }
 
     public List<String> names() throws IOException {
@@ -316,7 +316,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                             name,
                             saved.toString(),
                             Files.size(state) / 1024 + " KiB",
-                            Integer.toString(VolumeData.count(directory(name)))));
+                            Integer.toString(countVolumes(directory(name)))));
         }
         return rows.size() == 1 ? "There are no snapshots." : String.join("\n", TextTable.of(rows));
     }
@@ -333,5 +333,16 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         DurableFiles.rename(directory(name), unfinished(name));
         remove(unfinished(name));
         return "Deleted " + name + ".";
+    }
+
+    /** Deletes all states that loads and restores have replaced. */
+    public String deleteReplaced() throws IOException {
+        var lines = new ArrayList<String>();
+        for (var name : DataDirectoryLayout.children(root())) {
+            if (ReplacedState.isName(name)) {
+                lines.add(delete(name));
+            }
+        }
+        return lines.isEmpty() ? "There are no replaced states." : String.join("\n", lines);
     }
 }

@@ -1,11 +1,16 @@
 package dev.kaptan.standalone.store;
 
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
+import dev.kaptan.state.client.StoreEndpoints;
 import dev.kaptan.state.mvcc.KeyRange;
 import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.RangeSort;
 import dev.kaptan.state.mvcc.ReadView;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;
@@ -34,6 +39,15 @@ public final class BackupEncryptionKeys {
                 .map(entry -> EncryptionConfigEditor.keyNameOf(entry.value()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Like the other method, for a running store. */
+    public static Set<String> of(StoreEndpoints running) throws IOException {
+        try (var store = EtcdStoreFactory.open(running)) {
+            return new StorageReencryptor(store, ValueTransformer.PLAIN).keyUsage().keySet();
+        } catch (StoreException e) {
+            throw new IOException("cannot read the store: " + e.getMessage(), e);
+        }
     }
 
     private static byte[] bytes(String text) {

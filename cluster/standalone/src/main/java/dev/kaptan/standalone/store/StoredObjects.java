@@ -3,6 +3,7 @@ package dev.kaptan.standalone.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.StoredValueCipher;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
@@ -23,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -77,6 +79,21 @@ public final class StoredObjects implements AutoCloseable {
 
     public StoredValueCipher cipher() {
         return cipher;
+    }
+
+    /** Returns whether the keys decrypt every value. Tries one for each name of a key. */
+    public boolean canDecryptAll() {
+        var tried = new HashSet<@Nullable String>();
+        try {
+            for (var entry : under("")) {
+                if (tried.add(EncryptionConfigEditor.keyNameOf(entry.value()))) {
+                    cipher.open(key(entry), entry.value());
+                }
+            }
+            return true;
+        } catch (StoreException unreadable) {
+            return false;
+        }
     }
 
     /** Returns an entry's object, or null if it cannot be decrypted or is not JSON. */

@@ -21,7 +21,8 @@ import java.util.List;
  * restore-committed} commits all of them; if the renames are then interrupted, {@link #finish}
  * completes them.
  *
- * <p>Each old directory is kept as {@code NAME.replaced} until the next replacement.
+ * <p>The commit can first move directories aside, such as those that it replaces. An old directory
+ * that is still in its place is then kept as {@code NAME.replaced}, or discarded.
  *
  * @param names all directories that may be replaced; nothing else under the parent is touched
  * @param remover deletes a tree if it exists, however deep it is
@@ -32,6 +33,9 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names, TreeRemov
     /** Follows the names in the commit file if the old directories are not kept. */
     private static final String DISCARD = "/discard";
 
+    /** Separates the source and the target of a move in the commit file. */
+    private static final String TO = "\t";
+
     private static final String COMMITTED = "restore-committed";
     private static final String RESTORING = ".restoring";
     private static final String REPLACED = ".replaced";
@@ -40,6 +44,9 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names, TreeRemov
     public interface TreeRemover {
         void remove(Path directory) throws IOException;
     }
+
+    /** A rename on one file system, relative to the parent. Its target must not exist. */
+    public record Move(String from, String to) {}
 
     /** A file system change that is atomic or idempotent. */
     interface FileSystemStep {
@@ -54,25 +61,46 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names, TreeRemov
     }
 
     /**
-     * Replaces the named directories with their staged versions.
+     * Replaces the named directories with their staged versions. A directory that an earlier commit
+     * has kept becomes {@code NAME.replaced-N}.
      *
      * @throws IOException if a member is running on one of them
      */
     public void commit(List<String> names) throws IOException {
-        commit(names, "");
+        var moves = new ArrayList<Move>();
+        for (var name : names) {
+            int number = 1;
+            while (Files.exists(parent.resolve(name + REPLACED + "-" + number))) {
+                number++;
+            }
+            moves.add(new Move(name + REPLACED, name + REPLACED + "-" + number));
+        }
+        commit(moves, names, List.of());
     }
 
-    /** Like {@link #commit}, but deletes the old directories and keeps those replaced before. */
-    public void commitAndDiscard(List<String> names) throws IOException {
-        commit(names, DISCARD + "\n");
+    /**
+     * Like {@link #commit}, but makes the moves in their order, and deletes the old directories
+     * that they leave.
+     */
+    public void commitAndDiscard(List<Move> moves, List<String> names) throws IOException {
+        commit(moves, names, List.of(DISCARD));
     }
 
-    private void commit(List<String> names, String mode) throws IOException {
+    private void commit(List<Move> moves, List<String> names, List<String> mode)
+            throws IOException {
         for (var name : names) {
             requireUnused(parent.resolve(name));
         }
-        DurableFiles.write(parent.resolve(COMMITTED), String.join("\n", names) + "\n" + mode);
+        var lines = new ArrayList<String>();
+        moves.forEach(move -> lines.add(move.from() + TO + move.to()));
+        lines.addAll(names);
+        lines.addAll(mode);
+        record(lines);
         finish();
+    }
+
+    private void record(List<String> lines) throws IOException {
+        DurableFiles.write(parent.resolve(COMMITTED), String.join("\n", lines) + "\n");
     }
 
     /**
@@ -89,10 +117,21 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names, TreeRemov
         var steps = new ArrayList<FileSystemStep>();
         var committed = parent.resolve(COMMITTED);
         if (Files.exists(committed)) {
-            var lines = new ArrayList<>(Files.readAllLines(committed));
-            boolean discard = lines.remove(DISCARD);
-            for (var name : lines) {
-                replace(name, discard, steps);
+            var lines = Files.readAllLines(committed);
+            var rest = lines.stream().filter(line -> !line.contains(TO)).toList();
+            for (var line : lines) {
+                if (line.contains(TO)) {
+                    steps.add(() -> move(line.split(TO, 2)));
+                }
+            }
+            if (!steps.isEmpty()) {
+                // The sources of the moves exist again after the replacement.
+                steps.add(() -> record(rest));
+            }
+            for (var name : rest) {
+                if (!name.equals(DISCARD)) {
+                    replace(name, rest.contains(DISCARD), steps);
+                }
             }
             steps.add(() -> Fsync.sync(parent));
             steps.add(() -> DurableFiles.delete(committed));
@@ -102,6 +141,15 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names, TreeRemov
             }
         }
         return steps;
+    }
+
+    private void move(String[] names) throws IOException {
+        var from = parent.resolve(names[0]);
+        var to = parent.resolve(names[1]);
+        if (Files.exists(from)) {
+            DurableFiles.createDirectories(to.resolveSibling(""));
+            DurableFiles.rename(from, to);
+        }
     }
 
     /** Nothing depends on it, so it must not keep a cluster from starting. */

@@ -77,6 +77,34 @@ class AtomicDirectoryReplacerTest {
         }
     }
 
+    @Test
+    void aCrashAfterAnyStepMovesOnlyTheOldDirectory() throws Exception {
+        var commit =
+                List.of(
+                        "state\tunfinished/old",
+                        "unfinished\tkept",
+                        "state",
+                        "state-2",
+                        "/discard");
+        for (int done = 0, steps = 1; done <= steps; done++) {
+            var parent = scratch.resolve("crash-" + done);
+            var directories = staged(parent);
+            Files.write(parent.resolve("restore-committed"), commit);
+            var all = directories.remainingSteps();
+            steps = all.size();
+            for (var step : all.subList(0, done)) {
+                step.run();
+            }
+
+            directories.finish();
+
+            assertThat(parent.toFile().list())
+                    .containsExactlyInAnyOrder("state", "state-2", "kept");
+            assertThat(content(parent.resolve("state"))).as("after " + done).isEqualTo("new");
+            assertThat(content(parent.resolve("kept/old"))).as("after " + done).isEqualTo("old");
+        }
+    }
+
     /** Creates the state left by a crash right after the commit. */
     private AtomicDirectoryReplacer committed(Path parent) throws IOException {
         var directories = staged(parent);
@@ -85,7 +113,7 @@ class AtomicDirectoryReplacerTest {
     }
 
     @Test
-    void onlyTheDirectoriesReplacedLastAreKept() throws Exception {
+    void everyReplacedDirectoryIsKept() throws Exception {
         var directories = staged(scratch);
         directories.commit(NAMES);
         Files.writeString(directories.stage("state").resolve("file"), "newest");
@@ -94,6 +122,7 @@ class AtomicDirectoryReplacerTest {
 
         assertThat(content(scratch.resolve("state"))).isEqualTo("newest");
         assertThat(content(scratch.resolve("state.replaced"))).isEqualTo("new");
+        assertThat(content(scratch.resolve("state.replaced-1"))).isEqualTo("old");
     }
 
     @Test
@@ -114,7 +143,7 @@ class AtomicDirectoryReplacerTest {
         directories.commit(NAMES);
         Files.writeString(directories.stage("state").resolve("file"), "newest");
 
-        directories.commitAndDiscard(List.of("state"));
+        directories.commitAndDiscard(List.of(), List.of("state"));
 
         assertThat(content(scratch.resolve("state"))).isEqualTo("newest");
         assertThat(content(scratch.resolve("state.replaced"))).isEqualTo("old");

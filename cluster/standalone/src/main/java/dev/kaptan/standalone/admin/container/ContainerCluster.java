@@ -344,6 +344,11 @@ public final class ContainerCluster implements AutoCloseable {
         container.shell(content, OutputStream.nullOutputStream(), "cat >\"$1\"", path);
     }
 
+    /** Returns whether a file exists in the container. */
+    public boolean has(String path) throws IOException, InterruptedException {
+        return !container.shell("ls -d \"$1\" 2>/dev/null || true", path).isEmpty();
+    }
+
     /** Replaces a file of the host with one of the container, atomically. */
     public void download(String path, Path file) throws IOException, InterruptedException {
         DurableFiles.stream(

@@ -37,6 +37,11 @@ record EmptyDirs(Path node) {
         return Platform.current().isRoot();
     }
 
+    /** Returns whether a volume is in the directory of a Pod. */
+    static boolean isOfPod(Path volume) {
+        return volume.resolveSibling("").endsWith("kubernetes.io~empty-dir");
+    }
+
     private Path pods() {
         return node.resolve("pods");
     }
@@ -58,6 +63,17 @@ record EmptyDirs(Path node) {
         var volumes = new TreeMap<String, Path>();
         for (var uid : uids()) {
             onDisk(uid).forEach(volume -> volumes.put(uid + "_" + volume.getFileName(), volume));
+        }
+        return volumes;
+    }
+
+    /** Returns the volumes on disk of all Pods but some. */
+    List<Path> onDiskExcept(Set<String> pods) throws IOException {
+        var volumes = new ArrayList<Path>();
+        for (var uid : uids()) {
+            if (!pods.contains(uid)) {
+                volumes.addAll(onDisk(uid));
+            }
         }
         return volumes;
     }

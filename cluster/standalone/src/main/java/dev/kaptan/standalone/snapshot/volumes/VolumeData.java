@@ -43,6 +43,10 @@ public record VolumeData(Path dataDirectory) {
     static final String NODES = "nodes";
     static final String VOLUMES = "volumes";
     private static final List<String> KINDS = List.of(VOLUMES, "snapshots", EmptyDirs.KIND);
+
+    /** The directory, relative to the data directory, in which a load collects what it replaces. */
+    public static final String REPLACED = "snapshots/.replaced";
+
     private static final String PRECOPY = "precopy";
     private static final int ATTEMPTS = 5;
 
@@ -105,7 +109,7 @@ public record VolumeData(Path dataDirectory) {
     }
 
     /** Returns where each volume of a data directory or of a copy is, by its path in a copy. */
-    private static SortedMap<String, Path> directories(Path root) throws IOException {
+    static SortedMap<String, Path> directories(Path root) throws IOException {
         var all = new TreeMap<String, Path>();
         for (var parent : parents(root)) {
             var directory = root.resolve(parent);
@@ -135,6 +139,11 @@ public record VolumeData(Path dataDirectory) {
     /** Returns whether {@link #copyTo} has written to the directory, even without any volume. */
     public static boolean isSavedIn(Path directory) {
         return Files.isDirectory(directory.resolve(NODES));
+    }
+
+    /** Makes {@link #isSavedIn} true. */
+    public static void markSaved(Path directory) throws IOException {
+        createPrivate(directory.resolve(NODES));
     }
 
     /**
@@ -171,7 +180,7 @@ public record VolumeData(Path dataDirectory) {
      * Returns false if the volumes have changed during the copy, which may then be inconsistent.
      */
     private boolean copyPaused(Path target, Moment moment) throws IOException {
-        createPrivate(target.resolve(NODES));
+        markSaved(target);
         var users = users();
         pauser().resume();
         try {
@@ -294,6 +303,7 @@ public record VolumeData(Path dataDirectory) {
     public AtomicDirectoryReplacer replacer() throws IOException {
         var names = new ArrayList<>(DataDirectoryLayout.STORES);
         names.addAll(parents(dataDirectory));
+        names.add(REPLACED);
         return new AtomicDirectoryReplacer(dataDirectory, names, VolumeData::remove);
     }
 
@@ -312,7 +322,6 @@ public record VolumeData(Path dataDirectory) {
         if (names.isEmpty()) {
             return List.of();
         }
-        discardReplaced();
         for (var name : names) {
             var staged = replacer().stage(name);
             Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rwx------"));
@@ -326,11 +335,9 @@ public record VolumeData(Path dataDirectory) {
         return List.copyOf(names);
     }
 
-    /** Deletes the volumes that an earlier load or restore has replaced. */
-    public void discardReplaced() throws IOException {
-        for (var parent : parents(dataDirectory)) {
-            var directory = dataDirectory.resolve(parent);
-            remove(directory.resolveSibling(directory.getFileName() + ".replaced"));
-        }
+    /** Copies directories that no container uses, by their paths below a target, and syncs them. */
+    public void copy(Map<String, Path> directories, Path target) throws IOException {
+        copyAll(directories, target::resolve, Precopy.none());
+        sync(target);
     }
 }

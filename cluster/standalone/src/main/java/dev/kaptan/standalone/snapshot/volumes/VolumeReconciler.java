@@ -1,9 +1,9 @@
 package dev.kaptan.standalone.snapshot.volumes;
 
-import dev.kaptan.agent.volume.SafeTreeRemover;
+import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.volume.VolumeDirectoryStore;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.service.DurableFiles;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.store.StoredObjects;
 import dev.kaptan.state.mvcc.KeyValue;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,6 +35,7 @@ public final class VolumeReconciler {
     private final @Nullable Path saved;
     private final List<String> savedNodes;
     private final Set<Path> referenced = new TreeSet<>();
+
     private boolean allReadable = true;
     private boolean allDecrypted = true;
 
@@ -108,22 +110,26 @@ public final class VolumeReconciler {
     }
 
     /**
-     * Call this once the store is replaced. Creates the directories that its volumes lack. Unless
-     * saved volumes have replaced the directories, also sets aside those that it does not know.
-     *
-     * @return a line for the user about each change
+     * Returns the volumes of this host that no object of the store owns, as far as it can be read.
      */
-    public List<String> reconcile() throws IOException {
-        var notes = new ArrayList<>(createMissing());
-        if (saved == null && allReadable) {
-            for (var node : DataDirectoryLayout.children(nodes)) {
-                setAsideUnknown(nodes.resolve(node), notes);
-            }
+    public DisplacedVolumes unowned(StoredObjects store) throws IOException {
+        var pods = new HashSet<String>();
+        for (var pod : store.readAll("pods/", null)) {
+            pods.add(Json.text(pod, "metadata", "uid"));
+            // The directory of a static Pod does not have the UID of its mirror Pod.
+            pods.add(Json.text(pod, "metadata", "annotations", PodAccessors.CONFIG_MIRROR));
         }
-        return notes;
+        return DisplacedVolumes.unowned(
+                nodes.resolveSibling(""),
+                volume -> !allReadable || referenced.contains(volume),
+                pods);
     }
 
-    /** Like {@link #reconcile}, but sets nothing aside. */
+    /**
+     * Call this once the store is replaced. Creates the directories that its volumes lack.
+     *
+     * @return a line for the user about each
+     */
     public List<String> createMissing() throws IOException {
         var notes = new ArrayList<String>();
         for (var directory : referenced) {
@@ -135,25 +141,5 @@ public final class VolumeReconciler {
             }
         }
         return notes;
-    }
-
-    private void setAsideUnknown(Path node, List<String> notes) throws IOException {
-        var volumes = node.resolve(VolumeData.VOLUMES);
-        var unknown =
-                VolumeData.directoriesIn(volumes).stream()
-                        .filter(name -> !referenced.contains(volumes.resolve(name)))
-                        .toList();
-        if (unknown.isEmpty()) {
-            return;
-        }
-        var aside = node.resolve(VolumeData.VOLUMES + ".replaced");
-        SafeTreeRemover.remove(node, aside.getFileName().toString());
-        VolumeData.createPrivate(aside);
-        for (var name : unknown) {
-            DurableFiles.rename(volumes.resolve(name), aside.resolve(name));
-        }
-        notes.add(
-                "Volumes that this state does not have are kept in %s until the next load or restore."
-                        .formatted(aside));
     }
 }
