@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -136,6 +137,14 @@ class ClusterFileIT {
         assertThat(export.resolve("pods/default/web/web.log")).content().contains("read-only");
         assertThat(export.resolve("events.txt")).content().contains("Scheduled default/Pod/web");
         assertThat(export.resolve("objects/core/services.json")).exists();
+        try (var files = Files.walk(export)) {
+            assertThat(files)
+                    .allSatisfy(file ->
+                            assertThat(
+                                            PosixFilePermissions.toString(
+                                                    Files.getPosixFilePermissions(file)))
+                                    .endsWith("------"));
+        }
         assertThat(export.resolve("objects/core/secrets.json")).doesNotExist();
         assertThat(export.resolve("kaptan/stdout.log"))
                 .content()

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.platform.Platform;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -22,8 +23,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Writes a cluster's logs, Events and objects into a directory. It leaves out Secrets, keys, login
- * links and the audit log, and goes on past whatever is broken.
+ * Writes a cluster's logs, Events and objects into files that only their owner can read. It leaves
+ * out Secrets, keys, login links and the audit log, and goes on past whatever is broken.
  */
 public final class ClusterDump {
     private static final String PROBLEMS = "problems.txt";
@@ -47,15 +48,17 @@ public final class ClusterDump {
      * @throws IOException if the directory cannot be written
      */
     public static List<String> write(DataDirectoryLayout cluster, Path target) throws IOException {
-        Files.createDirectories(target);
-        var dump = new ClusterDump(cluster, target.toAbsolutePath().normalize());
-        dump.attempt("the objects", dump::writeFromApi);
-        if (!dump.problems.isEmpty()) {
-            dump.attempt("the Pods' log files", dump::copyPodLogs);
+        try (var _ = Platform.current().createPrivateFiles()) {
+            Files.createDirectories(target);
+            var dump = new ClusterDump(cluster, target.toAbsolutePath().normalize());
+            dump.attempt("the objects", dump::writeFromApi);
+            if (!dump.problems.isEmpty()) {
+                dump.attempt("the Pods' log files", dump::copyPodLogs);
+            }
+            dump.attempt("Kaptan's logs", dump::copyOwnLogs);
+            Files.write(dump.file(PROBLEMS), dump.problems);
+            return dump.problems;
         }
-        dump.attempt("Kaptan's logs", dump::copyOwnLogs);
-        Files.write(target.resolve(PROBLEMS), dump.problems);
-        return dump.problems;
     }
 
     private void attempt(String what, Step step) {
@@ -206,6 +209,7 @@ public final class ClusterDump {
             throw new IOException(String.join("/", names) + " is not a file name");
         }
         Files.createDirectories(file.getParent());
+        Files.deleteIfExists(file); // an earlier file would keep its mode
         return file;
     }
 }
