@@ -5,6 +5,7 @@ import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.HostName;
 
 import org.jspecify.annotations.Nullable;
@@ -124,7 +125,7 @@ public record ControllerProperties(
                                 ? null
                                 : IpPrefix.parseOnePerFamily(loadBalancerCidr),
                         clusterDns),
-                rootCa == null ? null : Files.readString(rootCa),
+                rootCa == null ? null : FileLimit.SETTINGS.readString(rootCa),
                 clusterSigning == null ? null : clusterSigning.authority(),
                 maxConcurrentWrites,
                 new ControllerSettings.NodeLifecycle(

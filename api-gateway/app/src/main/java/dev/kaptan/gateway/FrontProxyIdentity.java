@@ -1,6 +1,7 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.certificate.CertificateSubject;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -63,7 +63,7 @@ final class FrontProxyIdentity {
 
     private static String readFile(Path file) {
         try {
-            return Files.readString(file);
+            return FileLimit.SETTINGS.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.clusterfile;
 
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public record ClusterFile(
             Map<ClusterSetting, String> flags,
             Map<String, String> environment)
             throws IOException {
-        var text = FileErrors.readString(file);
+        var text = FileLimit.SETTINGS.readString(file);
         var root = FileField.of(file.toString(), text);
         var apiVersion = root.get("apiVersion").text();
         if (apiVersion.startsWith("k3d.io/")) {

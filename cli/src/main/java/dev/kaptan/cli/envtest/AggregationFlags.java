@@ -3,6 +3,7 @@ package dev.kaptan.cli.envtest;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,6 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -74,7 +74,7 @@ final class AggregationFlags {
 
     private static String read(Path file) {
         try {
-            return Files.readString(file);
+            return FileLimit.SETTINGS.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

@@ -13,6 +13,7 @@ import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.tls.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Unmatched;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -191,7 +191,7 @@ final class ApiServerFlags {
                         .generatePublic(
                                 new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
             }
-            return PemBlock.first(Files.readString(file), PemBlock.CERTIFICATE) != null
+            return PemBlock.first(FileLimit.SETTINGS.readString(file), PemBlock.CERTIFICATE) != null
                     ? PemFiles.certificates(file).getFirst().getPublicKey()
                     : PemFiles.publicKey(file);
         } catch (IOException | GeneralSecurityException e) {

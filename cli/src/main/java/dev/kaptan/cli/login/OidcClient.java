@@ -7,6 +7,7 @@ import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.Urls;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -183,7 +183,7 @@ final class OidcClient {
 
     private ObjectNode send(HttpRequest request) throws IOException, InterruptedException {
         if (http == null) {
-            var authorities = authority == null ? "" : Files.readString(authority);
+            var authorities = authority == null ? "" : FileLimit.SETTINGS.readString(authority);
             http = PROXIES.client(PemFiles.trusting(authorities, UnaryOperator.identity())).build();
         }
         try {

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ record TokenCache(Path file, FileChannel lock) implements AutoCloseable {
     /** Returns null if the file is missing or damaged, which only costs a login. */
     @Nullable Tokens read() {
         try {
-            return Tokens.of(Json.parseObject(Files.readAllBytes(file)));
+            return Tokens.of(Json.parseObject(FileLimit.SETTINGS.readBytes(file)));
         } catch (IOException | MalformedBodyException e) {
             return null;
         }

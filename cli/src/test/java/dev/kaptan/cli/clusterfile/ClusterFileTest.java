@@ -1,6 +1,7 @@
 package dev.kaptan.cli.clusterfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
@@ -52,6 +53,12 @@ class ClusterFileTest {
                 .skip(1)
                 .map(line -> line.replaceFirst(".*c\\.yaml:", ""))
                 .toList();
+    }
+
+    @Test
+    void anOversizedFileIsRefusedByName() {
+        assertThatThrownBy(() -> read(KAPTAN + "name: " + "x".repeat(5 << 20), Map.of()))
+                .hasMessageEndingWith("c.yaml: is larger than the limit of 4 MiB");
     }
 
     @Test

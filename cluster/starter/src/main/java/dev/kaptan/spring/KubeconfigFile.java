@@ -3,6 +3,7 @@ package dev.kaptan.spring;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ record KubeconfigFile(Path file) implements AutoCloseable {
     static KubeconfigFile write(Path path, KaptanCluster cluster) {
         var file = path.toAbsolutePath();
         try {
-            if (Files.exists(file) && !Files.readString(file).startsWith(HEADER)) {
+            if (Files.exists(file) && !FileLimit.MANIFEST.readString(file).startsWith(HEADER)) {
                 throw new StartupException(
                         "kaptan.cluster.kubeconfig: %s exists, and Kaptan did not write it"
                                 .formatted(file),

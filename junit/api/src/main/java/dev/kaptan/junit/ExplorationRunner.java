@@ -14,7 +14,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -92,7 +91,7 @@ final class ExplorationRunner {
                         read(settings.samples),
                         settings.sequence.stream().map(ExplorationRunner::read).toList(),
                         read(settings.rbac),
-                        settings.baseline == null ? "" : Files.readString(settings.baseline));
+                        settings.baseline == null ? "" : ManifestLocator.text(settings.baseline));
         return new ExplorationSettings(
                 files,
                 new ExplorationSettings.Selection(

@@ -20,12 +20,12 @@ import dev.kaptan.rehearsal.UpgradeRehearsal;
 import dev.kaptan.rehearsal.report.RehearsalRenderer;
 import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.ToolSettings;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.testcluster.node.ContainerRules;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 
 /** The entry point that kaptan-junit calls across its class loader boundary. */
@@ -111,7 +111,8 @@ public final class JunitClusterProvider implements ClusterProvider {
                                 RehearsalReport.Policy.of(
                                         baseline == null
                                                 ? Baseline.NONE
-                                                : Baseline.parse(Files.readString(baseline)),
+                                                : Baseline.parse(
+                                                        FileLimit.MANIFEST.readString(baseline)),
                                         List.of()));
         return report.outcome() == RehearsalReport.Outcome.SAFE
                 ? null

@@ -1,15 +1,12 @@
 package dev.kaptan.service;
 
-import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
-import java.nio.file.Path;
 import java.util.Objects;
 
 /** Describes the JDK's file exceptions, whose message is often only a path. */
@@ -24,6 +21,15 @@ public final class FileErrors {
                 || message.endsWith("Disk quota exceeded");
     }
 
+    /** Like {@link #message}, for a caller that names the file itself. */
+    public static String reason(Throwable failure) {
+        var message = message(failure);
+        return failure instanceof FileSystemException named
+                        && message.startsWith(named.getFile() + ": ")
+                ? message.substring(named.getFile().length() + 2)
+                : message;
+    }
+
     /** Returns {@code PATH: REASON} for a file exception, and the message of any other. */
     public static String message(Throwable failure) {
         return switch (failure) {
@@ -36,21 +42,5 @@ public final class FileErrors {
             case CharacterCodingException e -> "not UTF-8 text";
             default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         };
-    }
-
-    /**
-     * Reads a user's file as UTF-8. Unlike with {@link Files#readString}, each error names the
-     * file.
-     */
-    public static String readString(Path file) throws FileSystemException {
-        try {
-            return Files.readString(file);
-        } catch (FileSystemException named) {
-            throw named;
-        } catch (IOException unnamed) {
-            var named = new FileSystemException(file.toString(), null, message(unnamed));
-            named.initCause(unnamed);
-            throw named;
-        }
     }
 }

@@ -25,9 +25,11 @@ class FileErrorsTest {
         assertThat(message(() -> Files.delete(directory)))
                 .isEqualTo(directory + ": directory not empty");
         assertThat(message(() -> Files.readString(file))).isEqualTo("not UTF-8 text");
-        assertThat(message(() -> FileErrors.readString(file))).isEqualTo(file + ": not UTF-8 text");
-        assertThat(message(() -> FileErrors.readString(directory))).startsWith(directory + ": ");
-        assertThat(message(() -> FileErrors.readString(absent)))
+        assertThat(message(() -> FileLimit.SETTINGS.readString(file)))
+                .isEqualTo(file + ": not UTF-8 text");
+        assertThat(message(() -> FileLimit.SETTINGS.readString(directory)))
+                .startsWith(directory + ": ");
+        assertThat(message(() -> FileLimit.SETTINGS.readString(absent)))
                 .isEqualTo(absent + ": no such file or directory");
         assertThat(FileErrors.message(new AccessDeniedException("a")))
                 .isEqualTo("a: permission denied");

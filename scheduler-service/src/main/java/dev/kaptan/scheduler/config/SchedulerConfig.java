@@ -4,9 +4,9 @@ import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.scheduler.SchedulerPlugin;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ public record SchedulerConfig(
                         .map(SchedulerPlugin::name)
                         .collect(Collectors.toSet());
         try {
-            return parse(Files.readString(file), added);
+            return parse(FileLimit.SETTINGS.readString(file), added);
         } catch (IOException e) {
             throw new UserException("%s cannot be read: %s".formatted(file, e), e);
         } catch (IllegalArgumentException e) {

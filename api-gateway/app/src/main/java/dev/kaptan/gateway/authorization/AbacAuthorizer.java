@@ -5,10 +5,10 @@ import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ record AbacAuthorizer(List<AbacRule> rules) implements Authorizer {
 
     private static List<String> lines(Path file) {
         try {
-            return Files.readAllLines(file);
+            return FileLimit.SETTINGS.readLines(file);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
         }

@@ -3,6 +3,7 @@ package dev.kaptan.gateway.config;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -33,7 +33,7 @@ public final class StrictConfigReader {
      */
     public static <T> T read(Path file, Function<ObjectNode, T> parser) {
         try {
-            return parser.apply(Yaml.parseObject(Files.readAllBytes(file)));
+            return parser.apply(Yaml.parseObject(FileLimit.SETTINGS.readBytes(file)));
         } catch (IOException e) {
             throw new UserException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException | MalformedBodyException e) {

@@ -1,6 +1,7 @@
 package dev.kaptan.gateway.oidc;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,6 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -100,7 +100,7 @@ public record OidcSettings(
 
     private static String readFile(Path file) {
         try {
-            return Files.readString(file);
+            return FileLimit.SETTINGS.readString(file);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
         }

@@ -1,12 +1,13 @@
 package dev.kaptan.gateway.reload;
 
+import dev.kaptan.service.FileLimit;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -125,7 +126,7 @@ final class ReloadingValue<T> implements Supplier<T> {
         var contents = new ArrayList<ByteBuffer>();
         for (Path file : files) {
             try {
-                contents.add(ByteBuffer.wrap(Files.readAllBytes(file)));
+                contents.add(ByteBuffer.wrap(FileLimit.SETTINGS.readBytes(file)));
             } catch (IOException e) {
                 contents.add(ByteBuffer.allocate(0));
             }

@@ -2,11 +2,11 @@ package dev.kaptan.gateway.security;
 
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +24,7 @@ public final class StaticTokenAuthenticator implements TokenAuthenticator {
 
     public static StaticTokenAuthenticator read(Path file) {
         try {
-            return new StaticTokenAuthenticator(Files.readAllLines(file));
+            return new StaticTokenAuthenticator(FileLimit.SETTINGS.readLines(file));
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "kaptan.gateway.token-file: cannot use '" + file + "': " + e.getMessage(), e);

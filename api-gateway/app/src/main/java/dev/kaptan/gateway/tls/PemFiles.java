@@ -2,6 +2,7 @@ package dev.kaptan.gateway.tls;
 
 import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 import dev.kaptan.service.tls.TlsContexts;
@@ -11,8 +12,6 @@ import org.springframework.boot.ssl.pem.PemContent;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -163,7 +162,7 @@ public final class PemFiles {
 
     private static String readFile(Path file) {
         try {
-            return Files.readString(file, StandardCharsets.US_ASCII);
+            return FileLimit.SETTINGS.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

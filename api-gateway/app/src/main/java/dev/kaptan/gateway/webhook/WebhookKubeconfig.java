@@ -11,6 +11,7 @@ import dev.kaptan.api.engine.webhook.WebhookUrls;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.tls.SingleCertificateKeyManager;
 
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -56,7 +56,10 @@ record WebhookKubeconfig(
      *     client's own error would reveal the token to users
      */
     String credentials() throws IOException {
-        String text = tokenFile == null ? header : "Bearer " + Files.readString(tokenFile).strip();
+        String text =
+                tokenFile == null
+                        ? header
+                        : "Bearer " + FileLimit.SETTINGS.readString(tokenFile).strip();
         if (!text.chars().allMatch(character -> character >= ' ' && character <= '~')) {
             throw new IOException("the token for the webhook contains invalid characters");
         }
@@ -160,7 +163,7 @@ record WebhookKubeconfig(
         try {
             Path place = files.getFirst().resolveSibling(file);
             files.add(place);
-            return Files.readString(place);
+            return FileLimit.SETTINGS.readString(place);
         } catch (IOException e) {
             throw new IllegalArgumentException(field + ": cannot read " + file, e);
         }

@@ -10,7 +10,7 @@ import dev.kaptan.api.model.patch.StrategicMergePatch;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,7 +43,7 @@ record Kustomization(Path directory, JsonNode fields) {
             var file = directory.resolve(name);
             if (Files.exists(file)) {
                 return new Kustomization(
-                        directory, parse(file.toString(), FileErrors.readString(file)));
+                        directory, parse(file.toString(), FileLimit.MANIFEST.readString(file)));
             }
         }
         return new Kustomization(directory, Json.object());
@@ -87,7 +87,7 @@ record Kustomization(Path directory, JsonNode fields) {
             objects.removeIf(ofBase);
             var literals = new ArrayList<>(Json.strings(generator.path("literals")));
             for (var file : Json.strings(generator.path("envs"))) {
-                literals.addAll(Files.readAllLines(directory.resolve(file)));
+                literals.addAll(FileLimit.MANIFEST.readLines(directory.resolve(file)));
             }
             literals.stream()
                     .filter(each -> each.matches("(?s)[-.\\w]+=.*"))
@@ -101,7 +101,7 @@ record Kustomization(Path directory, JsonNode fields) {
                         equals < 0
                                 ? String.valueOf(file.getFileName())
                                 : entry.substring(0, equals),
-                        FileErrors.readString(file));
+                        FileLimit.MANIFEST.readString(file));
             }
             objects.add(new Manifest(directory.toString(), map));
         }
@@ -120,7 +120,7 @@ record Kustomization(Path directory, JsonNode fields) {
             var source = inline ? directory.toString() : directory.resolve(file).toString();
             var text =
                     !inline
-                            ? FileErrors.readString(directory.resolve(file))
+                            ? FileLimit.MANIFEST.readString(directory.resolve(file))
                             : file + Json.text(item, "patch");
             for (var document : DOCUMENT_START.split(text, -1)) {
                 if (document.lines()

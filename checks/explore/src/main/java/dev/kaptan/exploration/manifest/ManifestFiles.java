@@ -3,7 +3,7 @@ package dev.kaptan.exploration.manifest;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.observation.manifest.Manifest;
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ public final class ManifestFiles {
             return;
         }
         if (!Files.isDirectory(path)) {
-            found.addAll(parse(path.toString(), FileErrors.readString(path)));
+            found.addAll(parse(path.toString(), FileLimit.MANIFEST.readString(path)));
             return;
         }
         var kustomization = Kustomization.of(path);

@@ -13,6 +13,7 @@ import dev.kaptan.rehearsal.tool.SourceTree;
 import dev.kaptan.rehearsal.tool.SyncPolicy;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -347,7 +348,7 @@ final class ArgoDeclarations {
 
     /** Argo CD ignores a YAML file that does not look like a manifest, such as one with values. */
     private static List<Manifest> manifestsOf(Path file, String name) throws IOException {
-        var text = new String(Files.readAllBytes(file), UTF_8);
+        var text = new String(FileLimit.MANIFEST.readBytes(file), UTF_8);
         try {
             return ManifestDocuments.parse(name, text);
         } catch (UserException malformed) {

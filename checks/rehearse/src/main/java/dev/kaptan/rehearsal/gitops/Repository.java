@@ -10,6 +10,7 @@ import dev.kaptan.rehearsal.tool.Charts;
 import dev.kaptan.rehearsal.tool.ManifestDocuments;
 import dev.kaptan.rehearsal.tool.SourceTree;
 import dev.kaptan.rehearsal.tool.Tools;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,8 @@ final class Repository {
             if (CONFIGURATION.matcher(name).matches()
                     && !name.matches("(.*/)?\\..*")
                     && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                    && file.toRealPath().equals(file)) {
+                    && file.toRealPath().equals(file)
+                    && Files.size(file) <= FileLimit.MANIFEST.bytes()) {
                 texts.put(file, new String(Files.readAllBytes(file), UTF_8));
             }
         }

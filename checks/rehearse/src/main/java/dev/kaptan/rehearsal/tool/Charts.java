@@ -9,6 +9,7 @@ import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.judge.Transition;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +160,7 @@ public final class Charts {
             schema =
                     Files.size(file) == 0
                             ? Json.object()
-                            : Json.parseObject(Files.readAllBytes(file));
+                            : Json.parseObject(FileLimit.MANIFEST.readBytes(file));
         } catch (MalformedBodyException e) {
             throw new UserException(tree.nameOf(file) + " is no JSON object", e);
         }
@@ -318,7 +319,9 @@ public final class Charts {
      * Returns the first document of a file. If there is none, Helm reports that in its own words.
      */
     public static JsonNode read(Path file) throws IOException {
-        return Files.isRegularFile(file) ? parse(Files.readAllBytes(file)) : Json.object();
+        return Files.isRegularFile(file)
+                ? parse(FileLimit.MANIFEST.readBytes(file))
+                : Json.object();
     }
 
     /** Returns the mapping in a YAML text; an empty one if it has none. */

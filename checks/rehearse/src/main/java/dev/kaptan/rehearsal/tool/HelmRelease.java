@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.service.FileLimit;
 
 import tools.jackson.databind.JsonNode;
 
@@ -36,7 +37,7 @@ public final class HelmRelease {
                         new ByteArrayInputStream(
                                 base64.decode(
                                         base64.decode(Json.text(secret, "data", "release")))))) {
-            var release = Json.parse(in.readAllBytes());
+            var release = Json.parse(FileLimit.MANIFEST.readBytes(in, "the release"));
             var manifests =
                     new ArrayList<>(ManifestDocuments.parse("", Json.text(release, "manifest")));
             for (var hook : release.path("hooks")) {

@@ -7,6 +7,7 @@ import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.service.FileLimit;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,7 +43,7 @@ public final class ManifestDocuments {
                     file.equals(path)
                             ? label
                             : Path.of(label).resolve(path.relativize(file)).toString();
-            found.addAll(parse(source, new String(Files.readAllBytes(file), UTF_8)));
+            found.addAll(parse(source, new String(FileLimit.MANIFEST.readBytes(file), UTF_8)));
         }
         return found;
     }

@@ -16,6 +16,7 @@ import dev.kaptan.helpers.text.ShellQuoting;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.MonotonicClock;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.platform.UserDirectories;
@@ -261,7 +262,7 @@ public final class ExploreCommand implements Callable<Integer> {
         var accepted =
                 baseline == null || updateBaseline
                         ? Baseline.NONE
-                        : Baseline.parse(Files.readString(baseline));
+                        : Baseline.parse(FileLimit.MANIFEST.readString(baseline));
         var page = Files.createDirectories(reports).resolve("report.html");
         var xml = reports.resolve("junit.xml");
         Files.deleteIfExists(page);

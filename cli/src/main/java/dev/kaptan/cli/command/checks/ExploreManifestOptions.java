@@ -5,7 +5,7 @@ import dev.kaptan.exploration.manifest.OperatorManifests;
 import dev.kaptan.exploration.manifest.OperatorRelease;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
@@ -187,7 +187,8 @@ final class ExploreManifestOptions {
                 throw new UserException(
                         kustomization + " does not render: " + result.output().strip());
             }
-            return ManifestFiles.parse(kustomization.toString(), FileErrors.readString(file));
+            return ManifestFiles.parse(
+                    kustomization.toString(), FileLimit.MANIFEST.readString(file));
         } finally {
             Files.deleteIfExists(file);
         }

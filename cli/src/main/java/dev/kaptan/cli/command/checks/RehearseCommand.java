@@ -10,6 +10,7 @@ import dev.kaptan.rehearsal.UpgradeRehearsal;
 import dev.kaptan.rehearsal.report.RehearsalRenderer;
 import dev.kaptan.rehearsal.report.RehearsalReport;
 import dev.kaptan.rehearsal.tool.ToolSettings;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 import dev.kaptan.standalone.supervisor.install.Installation;
 import dev.kaptan.standalone.supervisor.install.StartupCache;
@@ -239,7 +240,7 @@ public final class RehearseCommand implements Callable<Integer> {
             var accepted =
                     baseline == null || updateBaseline
                             ? Baseline.NONE
-                            : Baseline.parse(Files.readString(baseline));
+                            : Baseline.parse(FileLimit.MANIFEST.readString(baseline));
             report = rehearsal().run(RehearsalReport.Policy.of(accepted, failOn));
         } catch (IOException | IllegalArgumentException failure) {
             write(

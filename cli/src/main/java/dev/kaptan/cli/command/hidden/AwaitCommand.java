@@ -6,6 +6,7 @@ import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.run.UiLoginLinkFactory;
 import dev.kaptan.standalone.run.status.ClusterReadiness;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +72,7 @@ public final class AwaitCommand implements Callable<Integer> {
                 }
             }
             if (manifest != null) {
-                ManifestParser.parse(manifest.toString(), Files.readString(manifest))
+                ManifestParser.parse(manifest.toString(), FileLimit.MANIFEST.readString(manifest))
                         .forEach(each -> each.apply(client, "default", "kaptan"));
             }
             if (login) {

@@ -7,6 +7,7 @@ import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.CertificateSubjects;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -110,7 +110,7 @@ public final class PkiCommand implements Callable<Integer> {
             }
             DurableFiles.write(
                     keys.resolve("gateway").resolve(StoreIdentity.FILE),
-                    Files.readString(identity));
+                    FileLimit.SETTINGS.readString(identity));
             stored.save(out, keys);
         }
         return 0;

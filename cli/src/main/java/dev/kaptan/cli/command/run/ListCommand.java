@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command.run;
 
 import dev.kaptan.helpers.text.TextTable;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.admin.ClusterPlace;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.Installation;
@@ -48,7 +49,10 @@ public final class ListCommand implements Callable<Integer> {
         }
         var kubeconfig = cluster.layout().kubeconfig();
         var server =
-                SERVER.matcher(Files.isReadable(kubeconfig) ? Files.readString(kubeconfig) : "");
+                SERVER.matcher(
+                        Files.isReadable(kubeconfig)
+                                ? FileLimit.SETTINGS.readString(kubeconfig)
+                                : "");
         return server.find() ? server.group(1) : "-";
     }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 
@@ -43,6 +43,7 @@ public final class WhyCommand implements Callable<Integer> {
     /** The request body if no manifest is given. */
     private static final String EMPTY_BODY = "{}";
 
+    private static final int MAX_OBJECT_BYTES = 3 << 20;
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
@@ -107,8 +108,10 @@ public final class WhyCommand implements Callable<Integer> {
     private static List<String> documents(Path file) throws IOException {
         String text =
                 file.toString().equals("-")
-                        ? new String(System.in.readAllBytes(), UTF_8)
-                        : FileErrors.readString(file);
+                        ? new String(
+                                FileLimit.MANIFEST.readBytes(System.in, "the standard input"),
+                                UTF_8)
+                        : FileLimit.MANIFEST.readString(file);
         List<String> documents =
                 DOCUMENT_SEPARATOR
                         .splitAsStream(text)
@@ -116,6 +119,10 @@ public final class WhyCommand implements Callable<Integer> {
                         .toList();
         if (documents.isEmpty()) {
             throw new UserException("no objects found in " + file);
+        }
+        if (documents.stream().anyMatch(each -> each.getBytes(UTF_8).length > MAX_OBJECT_BYTES)) {
+            throw new UserException(
+                    file + " has an object that is larger than the API's limit of 3 MiB");
         }
         return documents;
     }

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command.use;
 
 import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.UserKubeconfig;
 
 import picocli.CommandLine.Command;
@@ -8,7 +9,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.concurrent.Callable;
 
 /** Prints a cluster's admin kubeconfig, or merges it into the user's kubeconfig. */
@@ -37,7 +37,7 @@ public final class KubeconfigCommand implements Callable<Integer> {
         if (merge) {
             UserKubeconfig.current().mergeAndReport(cluster.layout());
         } else {
-            System.out.print(Files.readString(kubeconfig));
+            System.out.print(FileLimit.SETTINGS.readString(kubeconfig));
         }
         return 0;
     }

@@ -5,6 +5,7 @@ import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.time.Deadline;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -70,7 +70,9 @@ public final class JoinTokens {
                                             .read()
                                             .get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS))
                             : plane.address() + ":" + plane.port();
-            var ca = Files.readString(new DataDirectoryLayout(dataDirectory).caCertificate());
+            var ca =
+                    FileLimit.SETTINGS.readString(
+                            new DataDirectoryLayout(dataDirectory).caCertificate());
             requireCaInUse(cluster, ca, client);
             var objects = new BootstrapResourceCreator(client);
             objects.enableJoin(

@@ -3,11 +3,13 @@ package dev.kaptan.standalone.datadir;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -63,11 +65,15 @@ public record ClusterMetadata(
         var file = dataDirectory.resolve(NAME);
         try {
 
-            return Files.exists(file) ? parse(FlatYaml.parse(Files.readString(file))) : EMPTY;
-        } catch (IllegalArgumentException | CharacterCodingException e) {
+            return Files.exists(file)
+                    ? parse(FlatYaml.parse(FileLimit.SETTINGS.readString(file)))
+                    : EMPTY;
+        } catch (AccessDeniedException e) {
+            throw new StartupException("cannot read " + FileErrors.message(e), e);
+        } catch (IllegalArgumentException | FileSystemException e) {
             throw new StartupException(
                     "cannot read %s: %s; restore it, or delete it before a reset or restore"
-                            .formatted(file, FileErrors.message(e)),
+                            .formatted(file, FileErrors.reason(e)),
                     e);
         } catch (IOException e) {
             throw new StartupException(

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public record ConfigFile(Path dataDirectory) {
         }
         try {
             var settings = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
-            FlatYaml.parse(Files.readString(path()), ConfigFile::joinList)
+            FlatYaml.parse(FileLimit.SETTINGS.readString(path()), ConfigFile::joinList)
                     .forEach((key, value) ->
                             settings.put(
                                     setting(key), Objects.toString(value, ClusterConfig.NONE)));

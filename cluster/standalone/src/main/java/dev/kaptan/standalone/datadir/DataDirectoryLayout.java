@@ -6,6 +6,7 @@ import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import java.io.File;
 import java.io.IOException;
@@ -282,7 +283,7 @@ public record DataDirectoryLayout(Path directory) {
         var file = directory.resolve("node-names");
         try {
             return SnapshotManifest.nodeNames(
-                    Files.exists(file) ? Files.readAllLines(file) : List.of(), count);
+                    Files.exists(file) ? FileLimit.SETTINGS.readLines(file) : List.of(), count);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -331,7 +332,9 @@ public record DataDirectoryLayout(Path directory) {
                     ? count
                     : Math.clamp(
                             Integer.parseInt(
-                                    Files.readString(directory.resolve("node-count")).strip()),
+                                    FileLimit.SETTINGS
+                                            .readString(directory.resolve("node-count"))
+                                            .strip()),
                             count,
                             SimulatedNodes.MAX_NODES);
         } catch (IOException | NumberFormatException none) {

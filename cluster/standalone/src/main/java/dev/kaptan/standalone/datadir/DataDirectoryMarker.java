@@ -3,6 +3,7 @@ package dev.kaptan.standalone.datadir;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,8 @@ public final class DataDirectoryMarker {
      */
     public static void requireSupported(Path directory) throws IOException {
         var marker = directory.resolve(MARKER);
-        var version = Files.exists(marker) ? Files.readString(marker).strip() : VERSION;
+        var version =
+                Files.exists(marker) ? FileLimit.SETTINGS.readString(marker).strip() : VERSION;
         if (!version.equals(VERSION)) {
             throw new UserException(
                     ("the data directory %s has format %s, and this build supports format %s: use"

@@ -6,6 +6,7 @@ import dev.kaptan.runtime.embedded.RegistrySettings;
 import dev.kaptan.runtime.embedded.RegistrySettings.ClientCertificate;
 import dev.kaptan.runtime.embedded.RegistrySettings.Host;
 import dev.kaptan.runtime.embedded.RegistrySettings.Login;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
@@ -42,7 +43,12 @@ public record RegistriesFile(Path dataDirectory) {
             return RegistrySettings.NONE;
         }
         try {
-            var document = fields(load(Files.readString(path())), "the file", "mirrors", "configs");
+            var document =
+                    fields(
+                            load(FileLimit.SETTINGS.readString(path())),
+                            "the file",
+                            "mirrors",
+                            "configs");
             var mirrors = new HashMap<String, List<URI>>();
             map(document.get("mirrors"), "mirrors")
                     .forEach((registry, mirror) ->

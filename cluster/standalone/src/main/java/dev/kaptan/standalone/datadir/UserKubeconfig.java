@@ -2,6 +2,7 @@ package dev.kaptan.standalone.datadir;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.jspecify.annotations.Nullable;
@@ -195,7 +196,7 @@ public record UserKubeconfig(Path file) {
 
     private static Map<String, Object> read(Path file) throws IOException {
         try {
-            Object document = yaml().load(Files.readString(file));
+            Object document = yaml().load(FileLimit.MANIFEST.readString(file));
             var config = new LinkedHashMap<String, Object>();
             if (document != null) {
                 ((Map<?, ?>) document)

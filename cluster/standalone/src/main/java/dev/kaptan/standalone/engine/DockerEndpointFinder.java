@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.platform.UserDirectories;
 
@@ -86,7 +87,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
 
     private static JsonNode read(Path file) {
         try {
-            return Json.parse(Files.readAllBytes(file));
+            return Json.parse(FileLimit.SETTINGS.readBytes(file));
         } catch (IOException | RuntimeException e) {
             throw new UserException(
                     "cannot read Docker's settings in %s: %s"

@@ -3,6 +3,7 @@ package dev.kaptan.standalone.join;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,7 @@ public record ControlPlaneConfig(
         }
         var values = new Properties();
         try {
-            values.load(new StringReader(Files.readString(file)));
+            values.load(new StringReader(FileLimit.SETTINGS.readString(file)));
             return new ControlPlaneConfig(
                     value(values, "address"),
                     Integer.parseInt(value(values, "port")),

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.join;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public record JoinedNodeConfig(
         }
         var values = new Properties();
         try {
-            values.load(new StringReader(Files.readString(file)));
+            values.load(new StringReader(FileLimit.SETTINGS.readString(file)));
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read", e);
         }

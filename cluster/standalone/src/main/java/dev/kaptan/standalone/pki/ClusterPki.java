@@ -5,6 +5,7 @@ import dev.kaptan.cluster.pki.CertificateProfile;
 import dev.kaptan.cluster.pki.Kubeconfig;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
@@ -146,7 +147,7 @@ public final class ClusterPki {
 
     private static String content(Path file, Map<Path, String> unwritten) throws IOException {
         var text = unwritten.get(file);
-        return text == null ? Files.readString(file) : text;
+        return text == null ? FileLimit.SETTINGS.readString(file) : text;
     }
 
     private void addKubeconfig(
@@ -169,7 +170,7 @@ public final class ClusterPki {
                                 content(file(name + ".crt"), files),
                                 content(file(name + ".key"), files))
                         .render();
-        if (!Files.exists(target) || !Files.readString(target).equals(text)) {
+        if (!Files.exists(target) || !FileLimit.SETTINGS.readString(target).equals(text)) {
             files.put(target, text);
         }
     }

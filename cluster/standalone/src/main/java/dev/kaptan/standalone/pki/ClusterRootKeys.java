@@ -5,6 +5,7 @@ import dev.kaptan.cluster.pki.CertificateAuthority;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.cluster.pki.X509Certificates;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
@@ -73,7 +74,7 @@ public record ClusterRootKeys(Path dataDirectory) {
         var files = new HashMap<String, String>();
         for (var name : ControlPlaneKeys.NAMES) {
             if (!isMissing(name)) {
-                files.put(name, Files.readString(file(name)));
+                files.put(name, FileLimit.SETTINGS.readString(file(name)));
             }
         }
         return files;
@@ -127,9 +128,9 @@ public record ClusterRootKeys(Path dataDirectory) {
             return;
         }
         throw new IOException(
-                ("the cluster exists, but %s lacks %s: restore a backup, or copy it"
-                                + " from another control plane node%s. If it is lost, kaptan"
-                                + " certificates recreate creates a new one, and %s")
+                ("the cluster exists, but %s lacks %s: restore it from a backup, from your copy of"
+                     + " that directory or from another control plane node%s. If it is lost, kaptan"
+                     + " certificates recreate creates a new one, and %s")
                         .formatted(
                                 file(""),
                                 String.join(", ", missing),
@@ -163,10 +164,11 @@ public record ClusterRootKeys(Path dataDirectory) {
                     authority.key, Sha256.hex(PemFiles.readKey(file(authority.key)).getEncoded()));
         }
         for (var name : List.of("sa.key", "sa.pub")) {
-            hashes.put(name, Sha256.hex(Files.readString(file(name)).strip()));
+            hashes.put(name, Sha256.hex(FileLimit.SETTINGS.readString(file(name)).strip()));
         }
         var record = new DataDirectoryLayout(dataDirectory).sharedKeyHashes();
-        var recorded = Files.exists(record) ? Files.readAllLines(record) : List.<String>of();
+        var recorded =
+                Files.exists(record) ? FileLimit.SETTINGS.readLines(record) : List.<String>of();
         if (!recorded.contains(storeToken)) {
             DurableFiles.write(
                     record, storeToken + "\n" + String.join("\n", hashes.values()) + "\n");

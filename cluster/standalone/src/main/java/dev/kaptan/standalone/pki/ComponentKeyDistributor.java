@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.pki;
 
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ public final class ComponentKeyDistributor {
                 var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
                 copies.put(
                         directory.resolve(service.getKey()).resolve(name),
-                        Files.readString(pki.file(file)));
+                        FileLimit.SETTINGS.readString(pki.file(file)));
             }
         }
         DurableFiles.writeAll(copies);

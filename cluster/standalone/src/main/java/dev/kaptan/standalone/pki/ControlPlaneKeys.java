@@ -2,10 +2,10 @@ package dev.kaptan.standalone.pki;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -54,7 +54,9 @@ public record ControlPlaneKeys(Map<String, String> files) {
     public static ControlPlaneKeys read(Path dataDirectory) throws IOException {
         var files = new LinkedHashMap<String, String>();
         for (var name : NAMES) {
-            files.put(name, Files.readString(dataDirectory.resolve("pki").resolve(name)));
+            files.put(
+                    name,
+                    FileLimit.SETTINGS.readString(dataDirectory.resolve("pki").resolve(name)));
         }
         return new ControlPlaneKeys(files);
     }

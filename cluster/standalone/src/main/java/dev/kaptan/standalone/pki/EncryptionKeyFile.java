@@ -2,9 +2,9 @@ package dev.kaptan.standalone.pki;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 public record EncryptionKeyFile(Path path) {
 
     public String text() throws IOException {
-        return Files.readString(path);
+        return FileLimit.SETTINGS.readString(path);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.kaptan.cluster.pki.Kubeconfig;
 import dev.kaptan.cluster.pki.PemEncoder;
 import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -158,10 +159,10 @@ public record NodeCredentials(Path directory, String node) {
                 new Kubeconfig(
                                 "kaptan",
                                 server,
-                                Files.readString(ca()),
+                                FileLimit.SETTINGS.readString(ca()),
                                 "system:node:" + node,
-                                Files.readString(certificate(CertificateUsage.CLIENT)),
-                                Files.readString(key(CertificateUsage.CLIENT)))
+                                FileLimit.SETTINGS.readString(certificate(CertificateUsage.CLIENT)),
+                                FileLimit.SETTINGS.readString(key(CertificateUsage.CLIENT)))
                         .render();
         DurableFiles.write(kubeconfig(), text);
     }

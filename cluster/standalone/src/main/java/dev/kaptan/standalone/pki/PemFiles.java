@@ -2,10 +2,10 @@ package dev.kaptan.standalone.pki;
 
 import dev.kaptan.cluster.pki.X509Certificates;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.service.FileLimit;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -26,14 +26,14 @@ final class PemFiles {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509")
                             .generateCertificate(
-                                    new ByteArrayInputStream(Files.readAllBytes(file)));
+                                    new ByteArrayInputStream(FileLimit.SETTINGS.readBytes(file)));
         } catch (GeneralSecurityException e) {
             throw new IOException(file + " contains no X.509 certificate in PEM form", e);
         }
     }
 
     static PrivateKey readKey(Path file) throws IOException {
-        var block = PemBlock.first(Files.readString(file), "PRIVATE KEY");
+        var block = PemBlock.first(FileLimit.SETTINGS.readString(file), "PRIVATE KEY");
         try {
             var der = block == null ? new byte[0] : block.content();
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));

@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.pki;
 
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -67,7 +68,7 @@ public final class PkiSecretStore {
             for (var file : all.filter(Files::isRegularFile).toList()) {
                 files.put(
                         directory.relativize(file).toString().replace("/", SEPARATOR),
-                        Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
+                        Base64.getEncoder().encodeToString(FileLimit.SETTINGS.readBytes(file)));
             }
         }
         return files;

@@ -9,11 +9,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.List;
 
@@ -123,7 +123,8 @@ public record SharedEncryptionKeys(
 
     private String wrappingKey() throws IOException {
         return Sha256.hex(
-                "kaptan encryption keys\n" + Files.readString(layout.pki().resolve("ca.key")));
+                "kaptan encryption keys\n"
+                        + FileLimit.SETTINGS.readString(layout.pki().resolve("ca.key")));
     }
 
     private String key(long member) {

@@ -4,6 +4,7 @@ import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.net.Urls;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.relay.ApiServerRelay;
 
@@ -57,7 +58,7 @@ public final class ApiServerDiscovery implements AutoCloseable {
     public static List<URI> readSaved(Path dataDirectory, String joinServer) throws IOException {
         var file = file(dataDirectory);
         return Files.exists(file)
-                ? Files.readAllLines(file).stream().map(Urls::parse).toList()
+                ? FileLimit.SETTINGS.readLines(file).stream().map(Urls::parse).toList()
                 : List.of(Urls.parse(joinServer));
     }
 

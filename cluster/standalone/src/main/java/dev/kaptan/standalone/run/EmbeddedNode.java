@@ -24,6 +24,7 @@ import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.http.SecondaryAddressListener;
 import dev.kaptan.service.tls.TlsContexts;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
@@ -47,7 +48,6 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -116,7 +116,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
                             null);
             pki = new ClusterPki(directory, Clock.systemUTC());
             pki.ensure(ClusterProcess.subjects(options));
-            rootCa = Files.readString(pki.file("ca.crt"));
+            rootCa = FileLimit.SETTINGS.readString(pki.file("ca.crt"));
             settings = ServiceSettings.of(options, pki);
             listen();
             startEngine();

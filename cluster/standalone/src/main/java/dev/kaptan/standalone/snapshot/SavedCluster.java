@@ -9,6 +9,7 @@ import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.net.ClusterIpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.snapshot.volumes.ExternalVolumes;
 import dev.kaptan.standalone.snapshot.volumes.VolumeData;
@@ -82,7 +83,9 @@ public record SavedCluster(
 
     static @Nullable SnapshotManifest readManifest(Path file) throws IOException {
         try {
-            return Files.exists(file) ? SnapshotManifest.parse(Files.readAllBytes(file)) : null;
+            return Files.exists(file)
+                    ? SnapshotManifest.parse(FileLimit.SETTINGS.readBytes(file))
+                    : null;
         } catch (IllegalArgumentException e) {
             throw new IOException("cannot use " + file + ": " + e.getMessage(), e);
         }

@@ -5,6 +5,7 @@ import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.EncryptionKeyFile;
@@ -284,7 +285,9 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     private void restoreKeys(String name, MvccStore snapshot) throws IOException {
         var saved = directory(name).resolve(KEYS);
         if (Files.exists(saved)) {
-            keys().addKeysOf(Files.readString(saved), BackupEncryptionKeys.of(snapshot.view()));
+            keys().addKeysOf(
+                            FileLimit.SETTINGS.readString(saved),
+                            BackupEncryptionKeys.of(snapshot.view()));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.kaptan.api.engine.storage.encryption.StoredValueCipher;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.gateway.kms.KmsPluginPool;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.mvcc.KeyRange;
@@ -22,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class StoredObjects implements AutoCloseable {
             cipher =
                     keys.toFile().length() == 0
                             ? StoredValueCipher.NONE
-                            : StoredValueCipher.of(Files.readAllBytes(keys), plugins);
+                            : StoredValueCipher.of(FileLimit.SETTINGS.readBytes(keys), plugins);
         } catch (IllegalArgumentException | MalformedBodyException e) {
             throw new IOException(keys + ": " + e.getMessage(), e);
         }

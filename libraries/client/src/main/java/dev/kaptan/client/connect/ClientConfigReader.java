@@ -1,6 +1,7 @@
 package dev.kaptan.client.connect;
 
 import dev.kaptan.client.json.ModelSerialization;
+import dev.kaptan.service.FileLimit;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -54,7 +55,7 @@ public final class ClientConfigReader {
     private static Config parse(Path path) throws IOException {
         var kubeconfig =
                 ModelSerialization.SHARED.unmarshal(
-                        new ByteArrayInputStream(Files.readAllBytes(path)),
+                        new ByteArrayInputStream(FileLimit.MANIFEST.readBytes(path)),
                         io.fabric8.kubernetes.api.model.Config.class);
         // fabric8 resolves relative paths against these files, and reads new tokens from them.
         File file = path.toFile();

@@ -2,6 +2,7 @@ package dev.kaptan.client.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.inprocess.InProcessRequest;
 import dev.kaptan.service.inprocess.InProcessResponse;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -82,7 +82,7 @@ final class InProcessHttpClient
             try {
                 var pem =
                         data == null
-                                ? Files.readAllBytes(Path.of(file))
+                                ? FileLimit.SETTINGS.readBytes(Path.of(file))
                                 : Base64.getMimeDecoder().decode(data);
                 return CertificateFactory.getInstance("X.509")
                         .generateCertificates(new ByteArrayInputStream(pem))

@@ -1,6 +1,7 @@
 package dev.kaptan.client.connect;
 
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.service.FileLimit;
 
 import io.fabric8.kubernetes.client.Config;
 
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -34,7 +34,7 @@ final class KeyAlgorithmDetector {
             return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
         }
         var file = config.getClientKeyFile();
-        return file == null ? null : Files.readString(Path.of(file));
+        return file == null ? null : FileLimit.SETTINGS.readString(Path.of(file));
     }
 
     static String of(String pem) {

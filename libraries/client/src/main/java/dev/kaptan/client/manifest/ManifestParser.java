@@ -8,6 +8,9 @@ import dev.kaptan.client.json.ModelSerialization;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,8 +20,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Parses the objects in a manifest as kubectl does: a stream of YAML 1.1 documents, in which {@code
@@ -30,7 +37,16 @@ public final class ManifestParser {
 
     private static final int MAX_PATH_DEPTH = 10;
 
-    private final List<ManifestObject> objects = new ArrayList<>();
+    /** Bounds the memory of a list, as the limit of a YAML document does. */
+    private static final JsonMapper JSON =
+            JsonMapper.builder(
+                            JsonFactory.builder()
+                                    .streamReadConstraints(
+                                            StreamReadConstraints.builder()
+                                                    .maxTokenCount(2_000_000)
+                                                    .build())
+                                    .build())
+                    .build();
 
     private ManifestParser() {}
 
@@ -41,14 +57,30 @@ public final class ManifestParser {
      * @throws ManifestException if the text is not a sequence of objects
      */
     public static List<ManifestObject> parse(String file, String text) {
-        var found = new ManifestParser();
-        var documents = documents(file, text);
-        for (int i = 0; i < documents.size(); i++) {
-            if (!documents.get(i).isNull()) {
-                found.add(new FieldLineLocator(file, text, i, ""), documents.get(i));
-            }
-        }
-        return List.copyOf(found.objects);
+        return parse(file, text, object -> object);
+    }
+
+    /**
+     * Like the other method, but holds only one document at a time.
+     *
+     * @param mapper returns what to keep of an object; it may get one twice
+     */
+    public static <T> List<T> parse(String file, String text, Function<ManifestObject, T> mapper) {
+        var documents =
+                documents(
+                        file,
+                        text,
+                        (document, index) -> {
+                            var found = new ArrayList<T>();
+                            if (!document.isNull()) {
+                                add(
+                                        new FieldLineLocator(file, text, index, ""),
+                                        document,
+                                        object -> found.add(mapper.apply(object)));
+                            }
+                            return found;
+                        });
+        return documents.stream().flatMap(List::stream).toList();
     }
 
     /**
@@ -57,18 +89,25 @@ public final class ManifestParser {
      * @throws ManifestException if it is malformed
      */
     public static List<JsonNode> documents(String file, String text) {
+        return documents(file, text, (document, index) -> document);
+    }
+
+    private static <T> List<T> documents(
+            String file, String text, BiFunction<JsonNode, Integer, T> mapper) {
         if (text.stripLeading().startsWith("{")) {
             try {
-                return JsonMapper.shared()
-                        .readerFor(JsonNode.class)
-                        .<JsonNode>readValues(text)
-                        .readAll();
+                var all = JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
+                return IntStream.range(0, all.size())
+                        .mapToObj(i -> mapper.apply(all.get(i), i))
+                        .toList();
+            } catch (StreamConstraintsException e) {
+                throw new ManifestException(file + ": " + e.getOriginalMessage(), e);
             } catch (JacksonException notJson) {
                 // It may be YAML in the flow style.
             }
         }
         try {
-            return Yaml.parseAll(text.getBytes(StandardCharsets.UTF_8));
+            return Yaml.parseAll(text.getBytes(StandardCharsets.UTF_8), mapper);
         } catch (MalformedBodyException malformed) {
             var problem = String.valueOf(malformed.getMessage());
             throw new ManifestException(
@@ -81,7 +120,8 @@ public final class ManifestParser {
         }
     }
 
-    private void add(FieldLineLocator source, JsonNode value) {
+    private static void add(
+            FieldLineLocator source, JsonNode value, Consumer<ManifestObject> objects) {
         if (!(value instanceof ObjectNode fields)) {
             throw new ManifestException(
                     source.location("") + "expected an object with apiVersion and kind");
@@ -89,7 +129,7 @@ public final class ManifestParser {
         if (Json.text(fields, "kind").endsWith("List") && fields.has("items")) {
             var items = fields.get("items");
             for (int i = 0; i < items.size(); i++) {
-                add(source.below("items[" + i + "]"), items.path(i));
+                add(source.below("items[" + i + "]"), items.path(i), objects);
             }
             return;
         }
@@ -109,10 +149,10 @@ public final class ManifestParser {
                     .forEachEntry((key, text) ->
                             requireText(manifest, "metadata." + map + "[" + key + "]", text));
         }
-        objects.add(manifest);
+        objects.accept(manifest);
     }
 
-    private static GenericKubernetesResource read(FieldLineLocator source, ObjectNode fields) {
+    static GenericKubernetesResource read(FieldLineLocator source, ObjectNode fields) {
         try {
             return ModelSerialization.SHARED.unmarshal(
                     fields.toString(), GenericKubernetesResource.class);

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.metrics;
 
+import dev.kaptan.service.FileLimit;
+
 import io.fabric8.kubernetes.client.Config;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -93,7 +94,7 @@ public final class CertificateMetrics implements MeterBinder {
 
     private static byte @Nullable [] read(Path file) {
         try {
-            return Files.readAllBytes(file);
+            return FileLimit.SETTINGS.readBytes(file);
         } catch (IOException e) {
             return null;
         }

@@ -3,6 +3,7 @@ package dev.kaptan.agent.cdi;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +105,8 @@ public final class CdiSpecReader {
         try {
             return JsonMapper.shared()
                     .valueToTree(
-                            ModelSerialization.SHARED.unmarshal(Files.readString(file), Map.class));
+                            ModelSerialization.SHARED.unmarshal(
+                                    FileLimit.SETTINGS.readString(file), Map.class));
         } catch (IOException | RuntimeException damaged) {
             LOG.warn("{} is no CDI specification: {}", file, String.valueOf(damaged.getCause()));
             return MissingNode.getInstance();

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.staticpod;
 
 import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -9,7 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Collection;
@@ -90,8 +93,10 @@ final class StaticPodManifestReader {
     private @Nullable Pod parse(Path file, @Nullable Pod old) throws IOException {
         try {
             return StaticPodParser.read(
-                    file.getFileName().toString(), Files.readString(file), node);
-        } catch (RuntimeException e) { // no API server has validated the file
+                    file.getFileName().toString(), FileLimit.MANIFEST.readString(file), node);
+        } catch (NoSuchFileException e) {
+            throw e;
+        } catch (RuntimeException | FileSystemException e) { // no API server has validated the file
             LOG.warn("{} is no manifest of a Pod: {}", file, e.getMessage());
             return old;
         }

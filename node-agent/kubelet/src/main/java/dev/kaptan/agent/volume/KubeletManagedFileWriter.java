@@ -2,6 +2,7 @@ package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.service.FileLimit;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -52,7 +53,7 @@ public final class KubeletManagedFileWriter {
             // Unlike a kubelet's, the cluster DNS servers can change during a sandbox's life.
             var version = sandboxId + " " + cluster.servers();
             var marker = directories.sandboxMarker(uid);
-            if (!Files.exists(marker) || !Files.readString(marker).equals(version)) {
+            if (!Files.exists(marker) || !FileLimit.SETTINGS.readString(marker).equals(version)) {
                 writeReadable(directories.resolvConf(uid), fitting.text());
                 writeReadable(directories.hostname(uid), hostname(pod, hostname) + "\n");
                 Files.writeString(marker, version);
@@ -84,7 +85,7 @@ public final class KubeletManagedFileWriter {
 
     private String readHost(String name) throws IOException {
         var file = hostEtc.resolve(name);
-        return Files.exists(file) ? Files.readString(file) : "";
+        return Files.exists(file) ? FileLimit.MANIFEST.readString(file) : "";
     }
 
     /**

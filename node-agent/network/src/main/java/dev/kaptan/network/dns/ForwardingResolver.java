@@ -1,6 +1,7 @@
 package dev.kaptan.network.dns;
 
 import dev.kaptan.linux.NodeNamespace;
+import dev.kaptan.service.FileLimit;
 
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
@@ -8,7 +9,6 @@ import org.xbill.DNS.SimpleResolver;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class ForwardingResolver implements UpstreamResolver {
 
     /** Rereads resolv.conf every time, because a laptop may change networks. */
     private List<InetSocketAddress> hostServers() throws IOException {
-        return Files.readAllLines(resolvConf).stream()
+        return FileLimit.SETTINGS.readLines(resolvConf).stream()
                 .map(line -> line.strip().split("\\s+"))
                 .filter(words -> words.length > 1 && words[0].equals("nameserver"))
                 .map(words -> new InetSocketAddress(words[1], SimpleResolver.DEFAULT_PORT))

@@ -1,11 +1,13 @@
 package dev.kaptan.state.client;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -43,6 +45,12 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
      */
     public static StoreEndpoints of(
             List<URI> uris, @Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
+        for (var file : Arrays.asList(ca, certificate, key)) {
+            // gRPC reads them whole.
+            if (file != null && file.toFile().length() > FileLimit.SETTINGS.bytes()) {
+                throw new UserException(file + " is too large for a PEM file");
+            }
+        }
         var identity = identity(certificate, key);
         if (ca != null) {
             return new StoreEndpoints(uris, new Tls(ca.toAbsolutePath(), identity));

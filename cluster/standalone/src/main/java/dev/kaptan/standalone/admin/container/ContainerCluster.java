@@ -5,6 +5,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
@@ -146,7 +147,7 @@ public final class ContainerCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         startContainer(spec);
         var file = cluster.layout().config();
-        var saved = Files.exists(file) ? Files.readString(file) : null;
+        var saved = Files.exists(file) ? FileLimit.SETTINGS.readString(file) : null;
         new ConfigFile(cluster.directory())
                 .write(config.with(ClusterSetting.ENGINE, ClusterConfig.NONE));
         int code = 1;
@@ -364,7 +365,9 @@ public final class ContainerCluster implements AutoCloseable {
             try (var out = Files.newOutputStream(archive)) {
                 container.shell(InputStream.nullInputStream(), out, "tar -C \"$1\" -c .", path);
             }
-            new Expander().expand("tar", archive, Files.createDirectories(directory));
+            try (var _ = Platform.current().createPrivateFiles()) {
+                new Expander().expand("tar", archive, Files.createDirectories(directory));
+            }
         } finally {
             Files.delete(archive);
         }

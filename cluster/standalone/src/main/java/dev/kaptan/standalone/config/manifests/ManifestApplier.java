@@ -13,17 +13,19 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.charset.MalformedInputException;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Applies the files of a manifest directory in one pass. An error in one object or file does not
@@ -41,7 +43,7 @@ final class ManifestApplier {
 
     private final KubernetesClient client;
     private final ManifestDirectory manifestDirectory;
-    private final Map<AppliedObjectRef, ManifestObject> desired = new LinkedHashMap<>();
+    private final Map<AppliedObjectRef, Supplier<ManifestObject>> desired = new LinkedHashMap<>();
 
     /** Maps each object to the file that defines it, to detect duplicates. */
     private final Map<String, String> fileByObject = new HashMap<>();
@@ -85,8 +87,14 @@ final class ManifestApplier {
             Collection<String> files,
             Collection<String> changed) {
         var manifestApplier = new ManifestApplier(client, manifestDirectory);
+        var excess = manifestDirectory.beyondBudget(files);
         files.forEach(file -> {
-            if (!manifestApplier.isolation.run(file, () -> manifestApplier.read(file))) {
+            if (excess.contains(file)) {
+                manifestApplier.leaveOut(
+                        file,
+                        "%s: does not fit, because all manifests together may have %d MiB: raise --memory"
+                                .formatted(file, manifestDirectory.budget() >> 20));
+            } else if (!manifestApplier.isolation.run(file, () -> manifestApplier.read(file))) {
                 manifestApplier.unreadable.add(file);
             }
         });
@@ -97,8 +105,17 @@ final class ManifestApplier {
 
     private void read(String file) {
         try {
-            for (var object : ManifestParser.parse(file, manifestDirectory.text(file))) {
-                var applied = AppliedObjectRef.of(object.object(), file);
+            var objects =
+                    ManifestParser.parse(
+                            file,
+                            manifestDirectory.text(file),
+                            each ->
+                                    Map.entry(
+                                            AppliedObjectRef.of(each.object(), file),
+                                            each.compact()));
+            for (var entry : objects) {
+                var applied = entry.getKey();
+                var object = entry.getValue();
                 var first = fileByObject.putIfAbsent(applied.identity(), file);
                 if (first == null) {
                     desired.put(applied, object);
@@ -106,19 +123,43 @@ final class ManifestApplier {
                     var twice =
                             "%s %s is already defined in %s, which takes precedence"
                                     .formatted(applied.kind(), applied.name(), first);
-                    problem(file, object.invalidField("metadata.name", twice).getMessage());
+                    problem(file, object.get().invalidField("metadata.name", twice).getMessage());
                 }
             }
-        } catch (MalformedInputException e) {
-            unreadable.add(file);
-            problem(file, file + ": is not UTF-8 text");
-        } catch (ManifestException | IOException e) {
-            unreadable.add(file);
-            problem(
-                    file,
-                    e instanceof IOException
-                            ? file + ": " + FileErrors.message(e)
-                            : e.getMessage());
+        } catch (ManifestException e) {
+            leaveOut(file, String.valueOf(e.getMessage()));
+        } catch (FileSystemException e) {
+            leaveOut(file, file + ": " + FileErrors.reason(e));
+        }
+    }
+
+    /** Reports a file, whose objects are then neither applied nor pruned. */
+    private void leaveOut(String file, String message) {
+        unreadable.add(file);
+        problem(file, message);
+    }
+
+    /** Leaves out the files with the most new objects, until the inventory can list the others. */
+    private void fitInto(ManifestInventory.Lists lists) {
+        var listed = new HashSet<>(lists.own());
+        var added =
+                desired.keySet().stream()
+                        .filter(each -> !listed.contains(each))
+                        .collect(
+                                Collectors.groupingBy(
+                                        AppliedObjectRef::file,
+                                        Collectors.summingLong(ManifestInventory::bytes)));
+        long free = lists.freeBytes();
+        for (var file : added.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+            free -= file.getValue();
+            if (free < 0) {
+                desired.keySet().removeIf(object -> object.file().equals(file.getKey()));
+                leaveOut(
+                        file.getKey(),
+                        file.getKey()
+                                + ": has too many objects: the names of all may take 1 MB, which is"
+                                + " about 10,000 objects");
+            }
         }
     }
 
@@ -132,6 +173,7 @@ final class ManifestApplier {
      */
     private void run(ManifestInventory inventory, Collection<String> changed) {
         var lists = inventory.read();
+        fitInto(lists);
         var before = lists.own();
         var wanted = new ArrayList<>(desired.keySet());
         wanted.addAll(lists.others());
@@ -160,7 +202,7 @@ final class ManifestApplier {
      * Applies the objects and retries failures, because an object may depend on a later one, such
      * as its namespace.
      */
-    private void applyAll(Map<AppliedObjectRef, ManifestObject> pending) {
+    private void applyAll(Map<AppliedObjectRef, Supplier<ManifestObject>> pending) {
         var failures = new LinkedHashMap<AppliedObjectRef, String>();
         int left;
         do {
@@ -169,7 +211,7 @@ final class ManifestApplier {
             pending.entrySet()
                     .removeIf(entry -> {
                         try {
-                            apply(entry.getValue(), entry.getKey().file());
+                            apply(entry.getValue().get(), entry.getKey().file());
                             return true;
                         } catch (ManifestException e) {
                             failures.put(entry.getKey(), String.valueOf(e.getMessage()));

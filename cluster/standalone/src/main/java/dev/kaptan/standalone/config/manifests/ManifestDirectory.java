@@ -1,6 +1,9 @@
 package dev.kaptan.standalone.config.manifests;
 
+import dev.kaptan.service.FileLimit;
+
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -8,13 +11,27 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The manifest files in a directory tree. Hidden files and other file types are ignored. */
-record ManifestDirectory(Path root) {
+/**
+ * The manifest files in a directory tree. Hidden files and other file types are ignored.
+ *
+ * @param budget the bytes that all files together may have
+ */
+record ManifestDirectory(Path root, long budget) {
+
+    /** A sync holds all files, and the API server and the store then hold their objects. */
+    private static final int HEAP_PER_BYTE = 16;
+
+    ManifestDirectory(Path root) {
+        this(root, Runtime.getRuntime().maxMemory() / HEAP_PER_BYTE);
+    }
 
     private static final Pattern MANIFEST_FILE = Pattern.compile(".+\\.(yaml|yml|json)");
 
@@ -57,7 +74,25 @@ record ManifestDirectory(Path root) {
         return ("/" + root.relativize(path)).contains("/.");
     }
 
-    String text(String name) throws IOException {
-        return Files.readString(root.resolve(name));
+    /**
+     * Returns the largest files, as far as they exceed the budget, and not also the limit of one
+     * file.
+     */
+    Set<String> beyondBudget(Collection<String> names) {
+        var sizes = new TreeMap<String, Long>();
+        names.forEach(name -> sizes.put(name, root.resolve(name).toFile().length()));
+        var excess = new HashSet<String>();
+        long total = 0;
+        for (var file : sizes.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+            total += file.getValue();
+            if (total > budget && file.getValue() <= FileLimit.MANIFEST.bytes()) {
+                excess.add(file.getKey());
+            }
+        }
+        return excess;
+    }
+
+    String text(String name) throws FileSystemException {
+        return FileLimit.MANIFEST.readString(root.resolve(name));
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.standalone.config.manifests;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The list of objects applied from manifests. It is stored in the cluster, so that it stays
@@ -24,8 +27,24 @@ record ManifestInventory(KubernetesClient client, @Nullable String node) {
     static final String NAME = "kaptan-manifests";
     private static final String OBJECTS = "objects";
 
+    /** A ConfigMap holds 1 MiB. */
+    private static final long MAX_BYTES = 1_040_000;
+
     /** The objects of this host, and those of the other control plane nodes. */
-    record Lists(List<AppliedObjectRef> own, List<AppliedObjectRef> others) {}
+    record Lists(List<AppliedObjectRef> own, List<AppliedObjectRef> others) {
+
+        long freeBytes() {
+            return MAX_BYTES
+                    - Stream.concat(own.stream(), others.stream())
+                            .mapToLong(ManifestInventory::bytes)
+                            .sum();
+        }
+    }
+
+    /** Returns the space that an object takes in a list. */
+    static long bytes(AppliedObjectRef object) {
+        return object.line().getBytes(UTF_8).length + 1;
+    }
 
     Lists read() {
         var map = client.configMaps().inNamespace(NAMESPACE).withName(NAME).get();

@@ -28,6 +28,7 @@ import dev.kaptan.plugin.Plugins;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.MonotonicClock;
 import dev.kaptan.service.trace.TracingProperty;
 import dev.kaptan.standalone.config.ClusterOptions;
@@ -49,7 +50,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -210,7 +210,7 @@ public final class StandaloneCluster implements Backend {
 
     @Override
     public String kubeconfig() throws IOException {
-        return Files.readString(settings.pki().kubeconfig("kubeconfig"));
+        return FileLimit.SETTINGS.readString(settings.pki().kubeconfig("kubeconfig"));
     }
 
     @Override

@@ -11,11 +11,18 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 class ManifestApplierTest {
 
@@ -173,6 +180,65 @@ class ManifestApplierTest {
 
             assertThat(sync(server.client, role.formatted("two")).problems()).isEmpty();
             assertThat(server.client.rbac().clusterRoles().withName("rower").get()).isNotNull();
+        }
+    }
+
+    static Stream<Arguments> oversizedFiles() {
+
+        return Stream.of(
+                Arguments.of(
+                        "larger than the limit of 32 MiB",
+                        (Supplier<String>) () -> "#\n".repeat(17 << 20)),
+                Arguments.of(
+                        "all manifests together may have 8 MiB",
+                        (Supplier<String>) () -> "#\n".repeat(5 << 20)),
+                Arguments.of(
+                        "a.yaml:2: is longer than the limit of 4 MiB",
+                        (Supplier<String>) () -> "a:\n  b: " + "x".repeat(5 << 20)),
+                Arguments.of(
+                        "1,000,000 keys and values",
+                        (Supplier<String>) () -> "a: [" + "1,".repeat(1_000_000) + "]"),
+                Arguments.of("100,000 documents", (Supplier<String>) () -> "---\n".repeat(100_001)),
+                Arguments.of(
+                        "Token count",
+                        (Supplier<String>) () -> "{\"a\":[" + "1,".repeat(2_000_000) + "1]}"),
+                Arguments.of(
+                        "has too many objects",
+                        (Supplier<String>)
+                                () ->
+                                        IntStream.range(0, 5000)
+                                                .mapToObj(i ->
+                                                        CONFIG_MAP.formatted("a".repeat(200) + i))
+                                                .collect(Collectors.joining("\n---\n"))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("oversizedFiles")
+    void anOversizedFileIsNamedKeepsItsObjectsAndBlocksNoOther(
+            String reason, Supplier<String> content) throws Exception {
+        try (var server = new TestApiServer()) {
+            sync(server.client, CONFIG_MAP.formatted("kept"));
+            Files.writeString(folder.resolve("a.yaml"), content.get());
+            Files.writeString(folder.resolve("b.yaml"), CONFIG_MAP.formatted("added"));
+            var files = List.of("a.yaml", "b.yaml");
+
+            var result =
+                    ManifestApplier.of(
+                            server.client,
+                            new ManifestDirectory(folder, 8 << 20),
+                            null,
+                            files,
+                            files);
+
+            assertThat(result.problems()).containsOnlyKeys("a.yaml");
+            assertThat(result.problems().get("a.yaml"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("a.yaml:")
+                    .contains(reason);
+            assertThat(server.client.configMaps().inNamespace("default").list().getItems())
+                    .extracting(each -> each.getMetadata().getName())
+                    .containsExactlyInAnyOrder("kept", "added");
         }
     }
 

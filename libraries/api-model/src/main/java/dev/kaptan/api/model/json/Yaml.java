@@ -8,6 +8,7 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Parses and writes YAML. All methods are thread-safe. */
 public final class Yaml {
@@ -75,7 +76,16 @@ public final class Yaml {
      * @throws MalformedBodyException if the text is not YAML
      */
     public static List<JsonNode> parseAll(byte[] yaml) {
-        return YamlReader.readAll(yaml);
+        return parseAll(yaml, (document, index) -> document);
+    }
+
+    /**
+     * Like {@link #parseAll(byte[])}, but holds only one document at a time.
+     *
+     * @param mapper gets each document and its index, possibly twice
+     */
+    public static <T> List<T> parseAll(byte[] yaml, BiFunction<JsonNode, Integer, T> mapper) {
+        return YamlReader.readAll(yaml, mapper);
     }
 
     /** Like {@link #parse}, but every scalar other than null stays the text that was written. */

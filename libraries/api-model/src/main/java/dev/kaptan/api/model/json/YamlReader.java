@@ -27,8 +27,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Reads the documents of a YAML stream, with anchors and merge keys, as upstream's parser does. */
 final class YamlReader {
@@ -46,18 +46,36 @@ final class YamlReader {
      */
     private static final int NODE_OVERHEAD = 16;
 
+    /**
+     * The limits of a file's documents, which bound the memory of one (docs/reference/limits.md).
+     */
+    private static final int MAX_LINE_BYTES = 4 << 20;
+
+    private static final int MAX_VALUES = 1_000_000;
+    private static final int MAX_DOCUMENTS = 100_000;
+
     private static final LoadSettings SETTINGS =
             LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+
+    /** The scanner copies a line once for each buffer that it fills. */
+    private static final LoadSettings LARGE_BUFFER =
+            LoadSettings.builder()
+                    .setCodePointLimit(Integer.MAX_VALUE)
+                    .setBufferSize(64 << 10)
+                    .build();
 
     private final Iterator<Event> events;
     private final Map<Anchor, JsonNode> anchors = new HashMap<>();
     private final List<String> duplicates = new ArrayList<>();
     private boolean keepsText;
     private long repeated;
+    private int maxValues = Integer.MAX_VALUE;
+    private int values;
     private int depth;
 
     private YamlReader(byte[] yaml) {
-        events = new Parse(SETTINGS).parseInputStream(new ByteArrayInputStream(yaml)).iterator();
+        var settings = yaml.length > MAX_LINE_BYTES / 8 ? LARGE_BUFFER : SETTINGS;
+        events = new Parse(settings).parseInputStream(new ByteArrayInputStream(yaml)).iterator();
     }
 
     /**
@@ -78,13 +96,36 @@ final class YamlReader {
                 });
     }
 
-    static List<JsonNode> readAll(byte[] yaml) {
+    static <T> List<T> readAll(byte[] yaml, BiFunction<JsonNode, Integer, T> mapper) {
+        requireShortLines(yaml);
         return read(
                 yaml,
-                reader ->
-                        Stream.generate(reader::document)
-                                .takeWhile(document -> !document.isMissingNode())
-                                .toList());
+                reader -> {
+                    reader.maxValues = MAX_VALUES;
+                    var all = new ArrayList<T>();
+                    for (var next = reader.document();
+                            !next.isMissingNode();
+                            next = reader.document()) {
+                        if (all.size() == MAX_DOCUMENTS) {
+                            throw MalformedBodyException.of(
+                                    "has more than the limit of 100,000 documents");
+                        }
+                        all.add(mapper.apply(next, all.size()));
+                    }
+                    return List.copyOf(all);
+                });
+    }
+
+    private static void requireShortLines(byte[] yaml) {
+        for (int i = 0, start = 0, line = 1; i < yaml.length; i++) {
+            if (yaml[i] == '\n') {
+                start = i + 1;
+                line++;
+            } else if (i - start == MAX_LINE_BYTES) {
+                throw MalformedBodyException.of(
+                        "line " + line + ": is longer than the limit of 4 MiB");
+            }
+        }
     }
 
     private static <T> T read(byte[] yaml, Function<YamlReader, T> documents) {
@@ -122,6 +163,7 @@ final class YamlReader {
 
     private JsonNode document() {
         anchors.clear();
+        values = 0;
         while (events.hasNext()) {
             if (events.next() instanceof NodeEvent first) {
                 return node(first);
@@ -131,6 +173,13 @@ final class YamlReader {
     }
 
     private JsonNode node(Event event) {
+        if (++values > maxValues) {
+            throw MalformedBodyException.of(
+                    "line "
+                            + (line(event.getStartMark()) + 1)
+                            + ": the document has more than the limit of 1,000,000 keys and"
+                            + " values");
+        }
         if (event instanceof AliasEvent alias) {
             return copy(alias);
         }

@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.storage.encryption;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -90,7 +90,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     public static ReloadingEncryptionConfig read(
             Path file, KmsKeyFactory plugins, ReloadListener reloadListener) {
         try {
-            byte[] content = Files.readAllBytes(file);
+            byte[] content = FileLimit.SETTINGS.readBytes(file);
             return new ReloadingEncryptionConfig(
                     file,
                     new LoadedConfig(content, EncryptionConfigParser.parse(content, plugins)),
@@ -154,7 +154,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
      */
     private synchronized void reload(Predicate<EncryptionRules> needed) {
         try {
-            byte[] content = Files.readAllBytes(file);
+            byte[] content = FileLimit.SETTINGS.readBytes(file);
             LoadedConfig requested = candidate;
             if (Arrays.equals(content, current.content())) {
                 candidate = null;

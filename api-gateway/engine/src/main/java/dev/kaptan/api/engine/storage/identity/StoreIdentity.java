@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.storage.identity;
 
 import dev.kaptan.service.DurableFiles;
-import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ public record StoreIdentity(String uid, long revision, String location) {
 
     /** Returns null if the file is missing or empty, so that any store is accepted. */
     public static @Nullable StoreIdentity read(Path file) throws IOException {
-        var text = Files.exists(file) ? FileErrors.readString(file).strip() : "";
+        var text = Files.exists(file) ? FileLimit.SETTINGS.readString(file).strip() : "";
         var parts = LINE.matcher(text);
         if (parts.matches()) {
             return new StoreIdentity(
