@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -62,6 +63,17 @@ class WebUiTerminalTest {
     static void stop() throws Exception {
         cluster.close();
         agent.close();
+    }
+
+    @Test
+    void worksWithoutTls() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            var ui = "http://127.0.0.1:%d/ui/#".formatted(cluster.gateway.uri("/").getPort());
+            browser.open(URI.create(ui + "code=" + cluster.newCode()));
+            browser.awaitText(".overview", "Overview");
+            browser.open(URI.create(ui + "/object/core/pods/default/web/shell"));
+            browser.awaitText(SCREEN, "$");
+        });
     }
 
     /** Runs the cases in {@code terminal-check.js}. */

@@ -5,6 +5,7 @@ import { openSocket, request } from "./api.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { containersOf, defaultContainer } from "./logs.js";
+import { token } from "./token.js";
 import { loadTerminal, openTerminal } from "./terminal.js";
 
 const STDIN = 0;
