@@ -472,10 +472,10 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     }
 
     @Override
-    public @Nullable String enforcePolicies(Pod pod, String address) {
+    public @Nullable String enforcePolicies(Pod pod, String container, String address) {
         try {
             var rules = rulesFor(address);
-            return rules == null ? null : rules.enforce(pod, address);
+            return rules == null ? null : rules.enforce(pod, container, address);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "the agent is stopping";

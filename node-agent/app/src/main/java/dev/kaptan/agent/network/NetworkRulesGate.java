@@ -2,6 +2,7 @@ package dev.kaptan.agent.network;
 
 import dev.kaptan.agent.node.NetworkRulesProblem;
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.helpers.net.IpFamily;
@@ -12,8 +13,6 @@ import dev.kaptan.network.proxy.ReloadGuard;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 
@@ -116,33 +115,25 @@ record NetworkRulesGate(
         return sources != null && sources.isUnsupported() && proxy.failure() == null;
     }
 
-    /** Returns why a Pod could evade the policies of any Pod, or null. */
-    private @Nullable String forgery(Pod pod) {
+    /** Returns why one of some containers could evade the policies of any Pod, or null. */
+    private @Nullable String forgery(Pod pod, Stream<String> containers) {
         return isUnfiltered()
                         && cache != null
                         && cache.store().size() > 0
                         && !PodAccessors.usesHostNetwork(pod)
-                        && asksToForge(pod)
+                        && containers.anyMatch(name -> asksToForge(PodContainer.named(pod, name)))
                 ? UNFILTERED + "a container with NET_RAW or NET_ADMIN can forge addresses"
                 : null;
     }
 
     /** A privileged container is left out, because it could as well remove the rules. */
-    private static boolean asksToForge(Pod pod) {
-        var spec = pod.getSpec();
-        return Stream.concat(
-                        Stream.concat(
-                                        spec.getInitContainers().stream(),
-                                        spec.getContainers().stream())
-                                .map(Container::getSecurityContext),
-                        spec.getEphemeralContainers().stream()
-                                .map(EphemeralContainer::getSecurityContext))
-                .filter(each ->
-                        each != null
-                                && each.getCapabilities() != null
-                                && !Boolean.TRUE.equals(each.getPrivileged()))
-                .flatMap(each -> each.getCapabilities().getAdd().stream())
-                .anyMatch(name -> FORGING.contains(name.toUpperCase(Locale.ROOT)));
+    private static boolean asksToForge(@Nullable PodContainer container) {
+        var security = container == null ? null : container.spec().getSecurityContext();
+        return security != null
+                && security.getCapabilities() != null
+                && !Boolean.TRUE.equals(security.getPrivileged())
+                && security.getCapabilities().getAdd().stream()
+                        .anyMatch(name -> FORGING.contains(name.toUpperCase(Locale.ROOT)));
     }
 
     /**
@@ -155,7 +146,7 @@ record NetworkRulesGate(
         var cause = failure == null || hasTable.getAsBoolean() ? bypass() : failure;
         return cause != null && cache != null && cache.synced() && isolates(pod)
                 ? cause
-                : forgery(pod);
+                : forgery(pod, UnprotectedPodStopper.runningContainers(pod));
     }
 
     /**
@@ -209,8 +200,9 @@ record NetworkRulesGate(
     /**
      * Installs the NetworkPolicy rules for an isolated Pod. Returns the error, or null on success.
      */
-    @Nullable String enforce(Pod pod, String address) throws InterruptedException {
-        var forgery = forgery(pod);
+    @Nullable String enforce(Pod pod, String container, String address)
+            throws InterruptedException {
+        var forgery = forgery(pod, Stream.of(container));
         if (forgery != null || policies == null || !isolates(pod)) {
             return forgery;
         }

@@ -9,6 +9,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.service.concurrent.Futures;
 
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ public final class UnprotectedPodStopper {
         var due = pending.getOrDefault(family, Map.of());
         var next = new HashMap<String, Instant>();
         for (var pod : pods.store().list()) {
-            var cause = isRunning(pod) ? exposure.apply(pod) : null;
+            var cause = runningContainers(pod).findAny().isPresent() ? exposure.apply(pod) : null;
             if (cause != null) {
                 var time = due.getOrDefault(PodAccessors.uid(pod), now.plus(DELAY));
                 if (!now.isBefore(time)) {
@@ -77,16 +78,16 @@ public final class UnprotectedPodStopper {
         pending.put(family, next);
     }
 
-    private static boolean isRunning(Pod pod) {
-        var status = pod.getStatus();
-        return status != null
-                && Stream.of(
+    static Stream<String> runningContainers(Pod pod) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status ->
+                        Stream.of(
                                 status.getInitContainerStatuses(),
                                 status.getContainerStatuses(),
-                                status.getEphemeralContainerStatuses())
-                        .flatMap(List::stream)
-                        .anyMatch(each ->
-                                each.getState() != null && each.getState().getRunning() != null);
+                                status.getEphemeralContainerStatuses()))
+                .flatMap(List::stream)
+                .filter(each -> each.getState() != null && each.getState().getRunning() != null)
+                .map(ContainerStatus::getName);
     }
 
     private void stop(Pod pod, String cause) {

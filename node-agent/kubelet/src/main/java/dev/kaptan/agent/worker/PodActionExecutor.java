@@ -319,7 +319,7 @@ public final class PodActionExecutor {
      * Pod.
      */
     private void requirePolicies(Pod pod, String container, String address) {
-        var failure = network.get().enforcePolicies(pod, address);
+        var failure = network.get().enforcePolicies(pod, container, address);
         if (failure != null) {
             var message =
                     "a NetworkPolicy concerns this Pod, and the node cannot enforce it: " + failure;

@@ -21,7 +21,7 @@ public interface PodNetworkRules {
                 public void admit(Pod pod, String address) {}
 
                 @Override
-                public @Nullable String enforcePolicies(Pod pod, String address) {
+                public @Nullable String enforcePolicies(Pod pod, String container, String address) {
                     return null;
                 }
             };
@@ -53,5 +53,5 @@ public interface PodNetworkRules {
      *
      * @return the reason for a failure, or null on success or if no policy selects the Pod
      */
-    @Nullable String enforcePolicies(Pod pod, String address);
+    @Nullable String enforcePolicies(Pod pod, String container, String address);
 }
