@@ -49,24 +49,22 @@ final class NftTableSyncer {
     /**
      * Applies the pending changes, or checks that the table still exists if there are none.
      *
+     * @return whether it wrote the whole table, as after a firewall's reload
      * @throws IOException if nft fails; the next call then writes the whole table
      */
-    void write() throws IOException, InterruptedException {
-        if (!written) {
+    boolean write() throws IOException, InterruptedException {
+        var change = written ? desiredRules.drainChanges() : null;
+        if (change == null || (change.isEmpty() && !tableExists())) {
             writeAll();
-            return;
+            return true;
         }
-        var change = desiredRules.drainChanges();
-        if (change.isEmpty()) {
-            if (!tableExists()) {
-                writeAll();
-            }
-            return;
+        if (!change.isEmpty()) {
+            written = false;
+            apply(change);
+            written = true;
+            deleteStaleFlows(change);
         }
-        written = false;
-        apply(change);
-        written = true;
-        deleteStaleFlows(change);
+        return false;
     }
 
     private void deleteStaleFlows(NftTransaction change) throws IOException, InterruptedException {

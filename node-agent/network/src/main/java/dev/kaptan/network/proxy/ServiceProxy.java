@@ -276,10 +276,11 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         rules.replace("/bridges", bridge.claims(settings));
         if (tableLost.getAndSet(false)) {
             rules.invalidate();
-            routing.invalidate();
         }
         try {
-            rules.write();
+            if (rules.write()) {
+                routing.invalidate();
+            }
             extraRules.afterWrite(bridge.names());
             rulesWritten = true;
             relayed.disable(); // for good, because the rules stay in force if a later write fails
