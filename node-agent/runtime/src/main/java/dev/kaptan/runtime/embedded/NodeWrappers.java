@@ -44,7 +44,7 @@ record NodeWrappers(EngineDirectoryLayout files) {
             for argument; do
                 case $previous in
                     --root) root=$argument ;;
-                    --bundle) sed -i '%s' "$argument/config.json" || exit ;;
+                    --bundle) sed -i '%s' "$argument/config.json"%s || exit ;;
                 esac
                 command=$previous previous=$argument
             done
@@ -81,6 +81,10 @@ record NodeWrappers(EngineDirectoryLayout files) {
     private static final String WITHOUT_CGROUPS =
             "s/\"cgroupsPath\":\"/\"unusedCgroupsPath\":\"/;"
                     + " s/\"resources\":{/\"unusedResources\":{/;";
+
+    /** No cgroup keeps a container from opening the device files of its image. */
+    private static final String WITHOUT_DEVICE_FILES =
+            " && find \"$argument/rootfs\" \\( -type b -o -type c \\) -delete";
 
     /** The group of terminals does not exist with a single ID. */
     private static final String WITHOUT_TERMINAL_GROUP =
@@ -151,6 +155,9 @@ record NodeWrappers(EngineDirectoryLayout files) {
                 ADAPTED_RUNC.formatted(
                         ShellQuoting.quote(binaries.runc().toString()),
                         edits,
+                        host.hasCgroups() || host.users() != HostCapabilities.Users.OF_ROOT
+                                ? ""
+                                : WITHOUT_DEVICE_FILES,
                         host.hasCgroups() ? "" : PAUSE_BY_SIGNALS));
         return binaries.withRunc(files.wrapper(name));
     }
