@@ -3,6 +3,7 @@ package dev.kaptan.testcontainers;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Volume;
 
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ResourceBundle;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A Kubernetes cluster in one privileged container. Its Pods are real containers, and can use the
@@ -61,6 +63,9 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
     private static final Set<String> HOSTS_IN_CERTIFICATE = Set.of("localhost", "127.0.0.1");
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(3);
 
+    /** The container exits as soon as its Pods have stopped, each within its grace period. */
+    private static final int STOP_SECONDS = 20 * 60;
+
     private final DockerImageName image;
     private final Map<String, String> options = new LinkedHashMap<>();
     private final Map<String, ServicePortForwarder> forwarders = new HashMap<>();
@@ -95,6 +100,7 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
         setPrivilegedMode(true);
         addExposedPort(API_PORT);
         withCreateContainerCmdModifier(this::mountDockerSocket);
+        withCreateContainerCmdModifier(create -> create.withStopTimeout(STOP_SECONDS));
         withExtraHost("host.kaptan.internal", "host-gateway");
         // Fixed ports on the host would keep tests from running in parallel.
         addEnv("KAPTAN_PUBLISH_PORTS", "false");
@@ -291,6 +297,22 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
         }
         forwarders.values().forEach(GenericContainer::stop);
         forwarders.clear();
+        if (!starting
+                && Boolean.TRUE.equals(containerInfo.getState().getRunning())
+                && hasLastingData(containerInfo)) {
+            getDockerClient().stopContainerCmd(containerInfo.getId()).exec();
+        }
+    }
+
+    /** Testcontainers kills a container, which harms only the data that outlives it. */
+    private static boolean hasLastingData(InspectContainerResponse container) {
+        var host = container.getHostConfig();
+        return Stream.of(host.getBinds())
+                        .anyMatch(bind ->
+                                bind.getAccessMode() != AccessMode.ro
+                                        && !bind.getVolume().getPath().equals(DOCKER_SOCKET))
+                || (host.getMounts() != null && !host.getMounts().isEmpty())
+                || (host.getVolumesFrom() != null && host.getVolumesFrom().length > 0);
     }
 
     /** Runs a command in the container, and returns its output. */
