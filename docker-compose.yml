@@ -61,6 +61,7 @@ services:
     <<: *kaptan
     depends_on:
       <<: *after-pki
+      state: {condition: service_started}
       keycloak-setup: {condition: service_completed_successfully, required: false}
     command: [dev.kaptan.gateway.GatewayApplication, --spring.config.import=/opt/kaptan/image/compose/gateway/application.yaml]
     ports: ["127.0.0.1:${KAPTAN_PORT:-6443}:6443"]
@@ -95,7 +96,12 @@ services:
   # Runs the Pods on its own containerd. Through the socket, it copies Docker's images and publishes the ports of Services.
   agent:
     <<: *kaptan
-    depends_on: *after-pki
+    # Compose stops services in reverse order, and the hooks of Pods may need the API.
+    depends_on:
+      <<: *after-pki
+      gateway: {condition: service_started}
+    # The agent exits as soon as its Pods have stopped, each within its own grace period.
+    stop_grace_period: 20m
     entrypoint: [tini, --, /opt/kaptan/image/node-entrypoint]
     command:
       - /opt/kaptan/image/service-entrypoint

@@ -46,6 +46,7 @@ services:
     volumes: [state-keys:/keys:ro, state-3:/var/lib/kaptan]
 
   gateway:
+    depends_on: [state-2, state-3]
     environment:
       KAPTAN_GATEWAY_STORE_ENDPOINTS: https://state:2379,https://state-2:2379,https://state-3:2379
 

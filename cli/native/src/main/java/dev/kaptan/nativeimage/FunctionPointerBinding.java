@@ -34,7 +34,7 @@ final class FunctionPointerBinding implements CBinding {
 
     private interface Function extends CFunctionPointer {
         @InvokeCFunctionPointer
-        long invoke(long first, long second, long third, long fourth);
+        long invoke(long first, long second, long third, long fourth, long fifth);
     }
 
     @org.graalvm.nativeimage.c.function.CFunction
@@ -94,8 +94,10 @@ final class FunctionPointerBinding implements CBinding {
             var target = find(function.symbol());
             var errnoLocation = find(ERRNO);
             // Nothing below blocks in Java, so a virtual thread keeps its carrier and its errno.
-            CIntPointer error = WordFactory.pointer(errnoLocation.invoke(0, 0, 0, 0));
-            long result = target.invoke(arguments[0], arguments[1], arguments[2], arguments[3]);
+            CIntPointer error = WordFactory.pointer(errnoLocation.invoke(0, 0, 0, 0, 0));
+            long result =
+                    target.invoke(
+                            arguments[0], arguments[1], arguments[2], arguments[3], arguments[4]);
             errno = error.read();
             return result;
         }

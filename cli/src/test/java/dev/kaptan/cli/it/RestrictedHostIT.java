@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Real Pods for an account without Docker, on hosts that deny it more and more (ADR 119). */
@@ -94,6 +96,33 @@ class RestrictedHostIT {
             assertThat(host.shell("./kaptan restart")).contains("1 of 1 nodes ready");
             host.await(NODE_PORT, "user " + user);
             assertThat(host.shell(NODE_PORT)).as("one line for each start").hasLineCount(1);
+            resetLeavesNothing(host);
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void withoutCgroupsAPodAboveItsMemoryLimitIsEvicted() {
+        try (var host = new RestrictedHost(scratch, Privileges.ROOT_WITHOUT_CGROUPS)) {
+            host.shell("./kaptan up");
+            for (var limit : List.of("16Mi", "256Mi")) {
+                host.await(
+                        ("kubectl run limit-%s --image=%s"
+                             + " --overrides='{\"spec\":{\"terminationGracePeriodSeconds\":0,\"containers\":[{\"name\":\"limit-%1$s\",\"resources\":{\"limits\":{\"memory\":\"%s\"}}}]}}'"
+                             + " --override-type=strategic -- sh -c 'data=$(yes | head -c"
+                             + " 40000000); echo filled; sleep 1d; true'")
+                                .formatted(
+                                        limit.toLowerCase(Locale.ROOT),
+                                        RestrictedHost.IMAGE,
+                                        limit),
+                        "created");
+            }
+
+            host.await("kubectl logs limit-256mi", "filled");
+            host.await(
+                    "kubectl get pod limit-16mi -o jsonpath={.status.message}",
+                    "exceeds its limit of 16Mi");
+            assertThat(host.shell("kubectl get pod limit-256mi")).contains("Running");
             resetLeavesNothing(host);
         }
     }

@@ -9,11 +9,15 @@ import dev.kaptan.standalone.supervisor.PodContainers;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Tests that a running Pod returns to the data that it had when a snapshot was saved. */
 @NeedsEngine
@@ -50,6 +54,63 @@ class VolumeSnapshotIT {
                       while :; do for file in a b c d; do echo >>$file; done; done
             """;
 
+    private static final String COPIES =
+            """
+            apiVersion: snapshot.storage.k8s.io/v1
+            kind: VolumeSnapshot
+            metadata: {name: moment}
+            spec: {source: {persistentVolumeClaimName: data}}
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: clone}
+            spec:
+              accessModes: [ReadWriteOnce]
+              resources: {requests: {storage: 1Gi}}
+              dataSource: {kind: PersistentVolumeClaim, name: data}
+            """;
+
+    private static void assertOneMoment(Path volume) {
+        var sizes =
+                Stream.of("a", "b", "c", "d")
+                        .mapToLong(file -> volume.resolve(file).toFile().length())
+                        .summaryStatistics();
+        assertThat(sizes.getMin()).isPositive().isGreaterThanOrEqualTo(sizes.getMax() - 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docker", "embedded"})
+    void aVolumeSnapshotAndACloneOfAClaimInUseAreOneMoment(String engine) throws IOException {
+        try (var cluster = LaunchedCluster.up(1, "--engine=" + engine)) {
+            if (engine.equals("embedded")) {
+                cluster.plainLauncher("image", "load", "busybox:1.36").orThrow();
+            }
+            cluster.apply(WRITER).orThrow();
+            exec(
+                    cluster,
+                    "cd /data && test -s d && for i in 1 2 3 4 5 6; do head -c 4000000 /dev/zero"
+                            + " >pad$i; done");
+
+            cluster.apply(COPIES).orThrow();
+            cluster.get(
+                    "wait", "--for=jsonpath={.status.readyToUse}=true", "volumesnapshot/moment");
+            cluster.get("wait", "--for=jsonpath={.status.phase}=Bound", "pvc/clone");
+
+            var node = cluster.dataDirectory().resolve("nodes/node-1");
+            var snapshots = node.resolve("snapshots");
+            assertThat(DataDirectoryLayout.children(snapshots))
+                    .filteredOn(name -> !name.startsWith("."))
+                    .singleElement()
+                    .satisfies(name -> assertOneMoment(snapshots.resolve(name)));
+            assertOneMoment(
+                    node.resolve("volumes")
+                            .resolve(
+                                    cluster.get(
+                                            "get", "pvc/clone", "-o=jsonpath={.spec.volumeName}")));
+            assertThat(exec(cluster, "echo resumed")).isEqualTo("resumed");
+        }
+    }
+
     @Test
     void aPodIsPausedForTheCopyAndRestartedOnTheSavedData() throws IOException {
         try (var cluster = LaunchedCluster.up(1)) {
@@ -64,10 +125,8 @@ class VolumeSnapshotIT {
             var saved = cluster.dataDirectory().resolve("snapshots/one/nodes/node-1/volumes");
             var volume =
                     saved.resolve(cluster.get("get", "pvc/data", "-o=jsonpath={.spec.volumeName}"));
-            long first = volume.resolve("a").toFile().length();
-            for (var file : new String[] {"b", "c", "d"}) {
-                assertThat(volume.resolve(file).toFile().length()).isBetween(first - 1, first);
-            }
+            assertOneMoment(volume);
+
             exec(cluster, "echo later >/data/value");
 
             var load =

@@ -12,6 +12,7 @@ public enum CFunction {
     FALLOCATE,
     FTRUNCATE,
     GETRLIMIT,
+    GETXATTR,
     IOCTL,
     KILL,
     LSEEK,
@@ -23,6 +24,7 @@ public enum CFunction {
     SETNS,
     SETRLIMIT,
     SETSID,
+    SETXATTR,
     SIGNAL,
     SOCKET,
     STATVFS,
@@ -31,7 +33,7 @@ public enum CFunction {
     UMASK;
 
     /** The number of arguments that a binding passes. A function ignores those beyond its own. */
-    public static final int ARGUMENTS = 4;
+    public static final int ARGUMENTS = 5;
 
     /** A structure of a count and a pointer to that many elements, such as {@code sock_fprog}. */
     @SuppressWarnings("ArrayRecordComponent")

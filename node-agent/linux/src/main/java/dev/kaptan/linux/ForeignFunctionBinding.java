@@ -30,7 +30,8 @@ final class ForeignFunctionBinding implements CBinding {
         boolean variadic = function == CFunction.OPEN || function == CFunction.IOCTL;
         return linker.downcallHandle(
                 linker.defaultLookup().findOrThrow(function.symbol()),
-                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+                FunctionDescriptor.of(
+                        JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
                 Linker.Option.captureCallState("errno"),
                 Linker.Option.firstVariadicArg(variadic ? FIRST_VARIADIC : CFunction.ARGUMENTS));
     }
@@ -59,7 +60,12 @@ final class ForeignFunctionBinding implements CBinding {
             try {
                 return (long)
                         handle.invokeExact(
-                                state, arguments[0], arguments[1], arguments[2], arguments[3]);
+                                state,
+                                arguments[0],
+                                arguments[1],
+                                arguments[2],
+                                arguments[3],
+                                arguments[4]);
             } catch (Throwable e) {
                 throw new IllegalStateException("cannot call " + function.symbol(), e);
             }

@@ -29,6 +29,8 @@ public final class NativeFileDescriptor implements AutoCloseable {
     private static final int SEEK_HOLE = 4;
     private static final int ENOENT = 2;
     private static final int ENXIO = 6;
+    private static final int ENODATA = 61;
+    private static final int ENOTSUP = 95;
 
     private final int descriptor;
 
@@ -115,6 +117,30 @@ public final class NativeFileDescriptor implements AutoCloseable {
 
     private long seek(long from, int what) {
         return CFunction.LSEEK.call(descriptor, from, what);
+    }
+
+    /**
+     * Gives another file this one's extended attribute of any namespace, if it has it (xattr(7)).
+     */
+    public void copyAttributeTo(Path target, String name) throws IOException {
+        var source = path().toString();
+        long size = CFunction.GETXATTR.call(source, name, 0L, 0L);
+        if (size == -ENODATA || size == -ENOTSUP) {
+            return;
+        }
+        var value = new byte[(int) Math.max(0, size)];
+        long result = size < 0 ? size : CFunction.GETXATTR.call(source, name, value, size);
+        if (result >= 0) {
+            var to = bytes(target);
+            result =
+                    CFunction.SETXATTR.call(
+                            Arrays.copyOf(to, to.length + 1), name, value, result, 0);
+        }
+        if (result < 0) {
+            throw new IOException(
+                    "%s of %s cannot be copied: error %d"
+                            .formatted(name, target.getFileName(), -result));
+        }
     }
 
     /** Sets the file size. Growing the file allocates no disk space. */

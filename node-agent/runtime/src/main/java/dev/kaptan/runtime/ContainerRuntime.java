@@ -136,6 +136,11 @@ public interface ContainerRuntime extends AutoCloseable {
     @Nullable ContainerUsage usage(String containerId);
 
     /**
+     * Returns the engine host's ID of a container's first process, or null if it is not running.
+     */
+    @Nullable Long pid(String containerId);
+
+    /**
      * Returns the kernel statistics of a container; null if it is not running or this process
      * cannot read the kernel's files.
      */

@@ -77,6 +77,8 @@ class DurableFilesRuleTest {
                     entry("SeccompProfileFiles", SCRATCH),
                     entry("ManifestsOptionHandler", RUNTIME),
                     entry("PauseMarker", RUNTIME),
+                    entry("NodeStopMarker", RUNTIME),
+                    entry("ShutdownSpecs", RUNTIME),
                     entry("StoreEndpointsFile", RUNTIME),
                     entry("Supervisor", RUNTIME),
                     entry("SupervisorMain", RUNTIME),

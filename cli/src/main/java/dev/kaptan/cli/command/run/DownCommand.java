@@ -16,7 +16,8 @@ import java.util.concurrent.Callable;
         name = "down",
         description = {
             "Stop a cluster and its Pods, and keep its data.",
-            "Containers have 10 seconds to exit. The next start restarts them, as after a reboot."
+            "Each Pod gets its preStop hooks and its grace period, of at most 10 minutes. The next"
+                    + " start restarts them, as after a reboot."
         },
         footer = {"  kaptan down", "  kaptan down --name staging"})
 @ClusterAccess(ClusterAccess.Need.STOP)

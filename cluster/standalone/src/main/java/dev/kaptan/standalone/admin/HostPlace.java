@@ -1,13 +1,14 @@
 package dev.kaptan.standalone.admin;
 
+import dev.kaptan.agent.shutdown.HostShutdownDetector;
 import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.RootCause;
-import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
 import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
@@ -37,18 +38,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 
 /** A cluster whose processes run directly on this host. */
 sealed class HostPlace implements ClusterPlace permits RootlessPlace {
-    /** As for {@code docker stop}. */
-    static final Duration GRACE = Duration.ofSeconds(10);
-
     final ClusterHandle cluster;
 
     HostPlace(ClusterHandle cluster) {
@@ -222,13 +218,18 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
     @Override
     public int stop(boolean keepPods) throws IOException, InterruptedException {
         new CacheTrainer(cluster.installation()).stopBackground();
-        boolean stopped = new ClusterStopper(cluster).stop(System.out::println);
-        if (!keepPods) {
+        boolean stopped =
+                keepPods
+                        ? new ClusterStopper(cluster).stop(System.out::println)
+                        : stopPodsAndServices();
+        // The boot service asks to keep the Pods, which no shutdown of the host allows.
+        boolean kept = keepPods && !HostShutdownDetector.bySystemd();
+        if (!kept) {
             stopPods(); // also those of a cluster that has crashed
         }
         if (!stopped) {
             System.out.println("Kaptan is not running.");
-        } else if (keepPods && !cluster.isSimulated()) {
+        } else if (kept && !cluster.isSimulated()) {
             System.out.printf(
                     "Kaptan has stopped. Its Pods keep running: %s stops them.%n",
                     cluster.command("down"));
@@ -236,6 +237,39 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
             System.out.println("Kaptan has stopped.");
         }
         return 0;
+    }
+
+    /**
+     * Stops the Pods before the services, because their hooks may need DNS and the API.
+     *
+     * @return false if the cluster was not running
+     */
+    private boolean stopPodsAndServices() throws IOException, InterruptedException {
+        try (var markers = new Cleanups()) {
+            try {
+                if (!cluster.state().isStopped() && cluster.exists() && !cluster.isSimulated()) {
+                    stopServedPods(markers);
+                }
+            } catch (IOException | RuntimeException e) {
+                // The services must stop anyway. The next attempt reports what still fails.
+            }
+            return new ClusterStopper(cluster).stop(System.out::println);
+        }
+    }
+
+    private void stopServedPods(Cleanups markers) throws IOException, InterruptedException {
+        new ClusterPauser(cluster).resumeIfPaused();
+        new PodPauser(cluster.layout()).resume();
+        var engine = EngineSelector.forRemoval(cluster.directory(), null);
+        if (engine.mayBeRunning() && !cluster.layout().podUids().isEmpty()) {
+            var nodes = StoppedNodeCleaner.allIn(cluster.directory());
+            for (var node : nodes) {
+                node.stopMarker().set();
+                markers.add(node.stopMarker()::clear);
+            }
+            System.out.println("Stopping the Pods, each within its grace period");
+            StoppedNodeCleaner.stopPods(engine, nodes);
+        }
     }
 
     /**
@@ -254,9 +288,8 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
             var engine = EngineSelector.forRemoval(cluster.directory(), null);
             try {
                 if (engine.mayBeRunning()) {
-                    Futures.forEachConcurrently(
-                            StoppedNodeCleaner.allIn(cluster.directory()),
-                            node -> stopPods(node, engine));
+                    StoppedNodeCleaner.stopPods(
+                            engine, StoppedNodeCleaner.allIn(cluster.directory()));
                 }
             } catch (ContainerRuntimeException e) {
                 if (engine instanceof NodeEngine.Docker) {
@@ -270,14 +303,6 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
             }
             new LeftoverServiceRulesCleaner(cluster.directory(), List.of()).remove(engine);
             release();
-        }
-    }
-
-    private static void stopPods(StoppedNodeCleaner node, NodeEngine engine) {
-        try {
-            node.stopPods(engine, GRACE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

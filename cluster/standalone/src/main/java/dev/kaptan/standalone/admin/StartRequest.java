@@ -121,7 +121,7 @@ public record StartRequest(
     private int runInForeground(ClusterLauncher launcher, ClusterProcessRole role)
             throws IOException, InterruptedException {
         var stop = new StopSignal();
-        stop.extendTimeout(ClusterStopper.TIMEOUT.plus(HostPlace.GRACE));
+        stop.extendTimeout(ClusterStopper.TIMEOUT_WITH_PODS);
         stop.installShutdownHook();
         try {
             int code = launcher.runInForeground(role, arguments());

@@ -1,8 +1,11 @@
 package dev.kaptan.standalone.engine;
 
 import dev.kaptan.agent.cgroup.CgroupLayout;
+import dev.kaptan.agent.host.HelperContainerHostAccess;
 import dev.kaptan.agent.host.HostCgroups;
 import dev.kaptan.agent.volume.SafeTreeRemover;
+import dev.kaptan.agent.worker.NodePodStopper;
+import dev.kaptan.agent.worker.NodeStopMarker;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -13,6 +16,7 @@ import dev.kaptan.service.concurrent.Futures;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -54,24 +58,49 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
     }
 
     /**
-     * Stops the node's Pods as a shutdown of the host would. Their containers remain, with their
-     * logs and exit codes.
+     * Stops the node's Pods within their grace periods. Their containers remain, with their logs
+     * and exit codes. An agent that still runs needs the {@link #stopMarker}.
      *
-     * @param grace how long a container may take to exit before it is killed
      * @throws ContainerRuntimeException if the engine does not stop them all
      */
-    public void stopPods(NodeEngine engine, Duration grace) throws IOException {
+    public void stopPods(NodeEngine engine) throws IOException {
         var pods = podUids();
         try (var runtime = pods.isEmpty() ? null : engine.connect(directory())) {
             if (runtime != null) {
-                Futures.forEachConcurrently(
-                        containersOf(runtime, pods),
-                        each ->
-                                runtime.stopContainer(
-                                        each.id(),
-                                        isCniInstaller(engine, each) ? Duration.ZERO : grace));
-                Futures.forEachConcurrently(
-                        sandboxesOf(runtime, pods), each -> runtime.stopSandbox(each.id()));
+                new NodePodStopper(runtime, directory(), each -> isCniInstaller(engine, each))
+                        .stop(pods);
+                unmountWithoutRoot(runtime, pods);
+            }
+        }
+    }
+
+    /** Stops the Pods of several nodes in parallel. */
+    public static void stopPods(NodeEngine engine, List<StoppedNodeCleaner> nodes)
+            throws IOException {
+        try {
+            Futures.forEachConcurrently(
+                    nodes,
+                    node -> {
+                        try {
+                            node.stopPods(engine);
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    public NodeStopMarker stopMarker() {
+        return new NodeStopMarker(directory());
+    }
+
+    /** Only the engine can undo the mounts that it has made for an ordinary user. */
+    private void unmountWithoutRoot(ContainerRuntime runtime, Set<String> pods) throws IOException {
+        try (var helper = HelperContainerHostAccess.forVolumes(runtime, directory())) {
+            for (var uid : helper == null ? Set.<String>of() : pods) {
+                HostMounts.unmountBelow(directory().resolve("pods").resolve(uid), helper);
             }
         }
     }
@@ -114,6 +143,7 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         try (var runtime = pods.isEmpty() ? null : engine.connect(directory())) {
             if (runtime != null) {
                 removeContainers(runtime, pods, Duration.ZERO);
+                unmountWithoutRoot(runtime, pods);
                 try {
                     removeSandboxes(runtime, pods);
                 } catch (ContainerRuntimeException e) {
@@ -132,6 +162,7 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         try (var runtime = engine.connect(directory())) {
             if (runtime != null) {
                 removeAll(runtime, pods);
+                unmountWithoutRoot(runtime, pods);
                 if (engine instanceof NodeEngine.Docker) { // the embedded engine removes its own
                     HostCgroups.remove(runtime, CgroupLayout.ofDataDir(directory()).root());
                 }

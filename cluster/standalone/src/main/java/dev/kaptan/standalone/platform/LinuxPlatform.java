@@ -107,8 +107,9 @@ final class LinuxPlatform extends PosixPlatform {
         var controllers = Path.of("/sys/fs/cgroup/cgroup.controllers");
         if (Files.exists(controllers) && !read(controllers).contains("memory")) {
             diagnosis.note(
-                    "the memory cgroup controller is disabled, so memory limits are not enforced:"
-                            + " add cgroup_enable=memory to the kernel command line and reboot");
+                    "the memory cgroup controller is disabled, so memory limits are enforced only"
+                        + " by eviction: add cgroup_enable=memory to the kernel command line and"
+                        + " reboot");
         }
     }
 

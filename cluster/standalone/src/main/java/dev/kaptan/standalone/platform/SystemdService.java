@@ -119,9 +119,9 @@ record SystemdService(
         ExecStop=%s
         # In a checkout, the first start of a new version builds it.
         TimeoutStartSec=infinity
-        # kaptan down kills the cluster after five minutes.
-        TimeoutStopSec=6min
-        # Containers keep running when the cluster stops.
+        # kaptan down kills the Pods and the cluster before this.
+        TimeoutStopSec=20min
+        # Containers keep running when the cluster stops, unless the host shuts down.
         KillMode=process
         Delegate=yes
         TasksMax=infinity

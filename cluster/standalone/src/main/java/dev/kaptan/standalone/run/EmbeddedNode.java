@@ -50,7 +50,6 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -165,7 +164,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
     /** Removes the Pods and the volumes of the previous cluster. */
     private void clear() throws IOException {
         for (var node : StoppedNodeCleaner.allIn(options.dataDirectory())) {
-            node.stopPods(options.engine(), Duration.ZERO);
+            node.kill(options.engine(), _ -> true);
             node.removeFrom(options.engine());
             node.deleteFiles();
         }

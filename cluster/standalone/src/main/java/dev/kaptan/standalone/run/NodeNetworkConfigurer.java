@@ -16,12 +16,10 @@ import dev.kaptan.standalone.engine.StoppedNodeCleaner;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 
 /** Creates or removes the {@link NodeNetwork}, as the options of a starting cluster require. */
 final class NodeNetworkConfigurer {
-    private static final Duration GRACE = Duration.ofSeconds(2);
 
     private NodeNetworkConfigurer() {}
 
@@ -42,9 +40,12 @@ final class NodeNetworkConfigurer {
             return;
         }
         if (engine.mayBeRunning()) {
-            for (var node : options.nodeNames().subList(1, options.nodes())) {
-                new StoppedNodeCleaner(data, node).stopPods(engine, GRACE);
-            }
+            StoppedNodeCleaner.stopPods(
+                    engine,
+                    options.nodeNames().stream()
+                            .skip(1)
+                            .map(node -> new StoppedNodeCleaner(data, node))
+                            .toList());
         } else {
             EmbeddedEngine.shutDown(engine.directory());
         }

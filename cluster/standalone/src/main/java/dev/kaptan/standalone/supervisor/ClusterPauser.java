@@ -58,7 +58,7 @@ public record ClusterPauser(ClusterHandle cluster) {
     /**
      * Resumes a paused cluster. If its JVM was killed while paused, unpauses only the containers.
      */
-    boolean resumeIfPaused() throws IOException, InterruptedException {
+    public boolean resumeIfPaused() throws IOException, InterruptedException {
         if (!marker().exists()) {
             return false;
         }

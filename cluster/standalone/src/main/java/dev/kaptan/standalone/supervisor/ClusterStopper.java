@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.supervisor;
 
+import dev.kaptan.agent.worker.NodePodStopper;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.platform.BootService;
 
@@ -16,6 +17,10 @@ public record ClusterStopper(ClusterHandle cluster) {
 
     /** How long a cluster may take to stop. */
     public static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /** How long a cluster and its Pods may take to stop. */
+    public static final Duration TIMEOUT_WITH_PODS =
+            TIMEOUT.plus(NodePodStopper.TIMEOUT).plusMinutes(2);
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PROGRESS_AFTER = Duration.ofSeconds(10);

@@ -3,11 +3,14 @@ package dev.kaptan.agent.assembly;
 import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.simulated.ContainerSimulator;
 import dev.kaptan.agent.volume.NodeLogDirectory;
+import dev.kaptan.runtime.ContainerFreezer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.LogRotation;
+import dev.kaptan.runtime.cri.ContainerdFreezer;
 import dev.kaptan.runtime.cri.CriRuntime;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
+import dev.kaptan.runtime.docker.DockerFreezer;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -49,6 +52,20 @@ final class ContainerRuntimeFactory {
                                 properties.network(),
                                 properties.clusterCidr())
                         .with(logs));
+    }
+
+    static ContainerFreezer freezer(AgentProperties properties) {
+        if (properties.simulated()) {
+            return ContainerFreezer.NONE;
+        }
+        var engine = properties.engineDir();
+        if (engine != null) {
+            return EmbeddedEngine.freezer(engine);
+        }
+        var socket = properties.criSocket();
+        return socket == null
+                ? new DockerFreezer(properties.dockerHost())
+                : ContainerdFreezer.at(socket);
     }
 
     private static CriSettings embedded(AgentProperties properties, Path engine) {

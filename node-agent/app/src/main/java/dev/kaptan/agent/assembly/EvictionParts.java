@@ -3,8 +3,10 @@ package dev.kaptan.agent.assembly;
 import dev.kaptan.agent.eviction.ContainerThreadCounter;
 import dev.kaptan.agent.eviction.EvictionManager;
 import dev.kaptan.agent.eviction.ImageGcManager;
+import dev.kaptan.agent.eviction.MemoryLimitEnforcer;
 import dev.kaptan.agent.eviction.PendingEvictions;
 import dev.kaptan.agent.eviction.PodUsageCollector;
+import dev.kaptan.agent.eviction.ProcessMemoryReader;
 import dev.kaptan.agent.eviction.SignalObserver;
 import dev.kaptan.agent.eviction.StorageLimitEnforcer;
 import dev.kaptan.agent.image.ImageGarbageCollector;
@@ -19,6 +21,7 @@ final class EvictionParts {
 
     final PendingEvictions pending;
     final StorageLimitEnforcer storageLimits;
+    final MemoryLimitEnforcer memoryLimits;
     final EvictionManager pressure;
     final NodeShutdownManager shutdown;
 
@@ -67,6 +70,13 @@ final class EvictionParts {
                         host.volumes::emptyDirFiles,
                         new ContainerThreadCounter(proc));
         storageLimits = new StorageLimitEnforcer(usages, base.pods::all, pending, clock);
+        memoryLimits =
+                new MemoryLimitEnforcer(
+                        base.runtime,
+                        view::of,
+                        base.pods::all,
+                        pending,
+                        new ProcessMemoryReader(proc));
         pressure =
                 new EvictionManager(
                         properties.pressure(),

@@ -45,6 +45,7 @@ public final class NodeAgent implements AutoCloseable {
 
     private static final Duration STATIC_POD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration EVICTION_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MEMORY_INTERVAL = Duration.ofSeconds(2);
     private static final Duration CGROUP_INTERVAL = Duration.ofMinutes(1);
 
     private final Cleanups cleanups;
@@ -114,8 +115,10 @@ public final class NodeAgent implements AutoCloseable {
                         view,
                         base.runtime,
                         claims,
+                        base.pauser,
                         base.threads,
                         context.clock());
+        cleanups.add(api::cancelCopies);
     }
 
     /** Wires an agent, which runs once its {@link #loop} is started. */
@@ -214,7 +217,10 @@ public final class NodeAgent implements AutoCloseable {
                                 "ephemeral storage limits",
                                 EVICTION_INTERVAL,
                                 eviction.storageLimits::enforce),
+                        new PeriodicTask(
+                                "memory limits", MEMORY_INTERVAL, eviction.memoryLimits::enforce),
                         new PeriodicTask("cgroups", CGROUP_INTERVAL, cgroups),
+                        base.pauser::resumeAbandoned,
                         host.plugins.discovery(base, workers, reporter));
     }
 

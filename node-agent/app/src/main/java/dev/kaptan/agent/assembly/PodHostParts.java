@@ -5,6 +5,7 @@ import dev.kaptan.agent.api.CertificateApiClient;
 import dev.kaptan.agent.api.InformerConfigMapAndSecretWatcher;
 import dev.kaptan.agent.api.TokenRequestClient;
 import dev.kaptan.agent.config.AgentProperties;
+import dev.kaptan.agent.host.HelperContainerHostAccess;
 import dev.kaptan.agent.image.ImageOwnership;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
@@ -62,7 +63,7 @@ final class PodHostParts {
         var data = properties.dataDir();
         var client = context.client();
         var clock = context.clock();
-        directories = podDirectories(properties);
+        directories = podDirectories(properties, base.runtime, cleanups);
         resources = new ResourceFieldResolver(() -> allocatable(base.node));
 
         imageOwnership = new ImageOwnership(data, properties.engineDir() != null);
@@ -142,18 +143,27 @@ final class PodHostParts {
         }
     }
 
-    private static PodDirectories podDirectories(AgentProperties properties) {
+    private static PodDirectories podDirectories(
+            AgentProperties properties, ContainerRuntime runtime, Cleanups cleanups) {
         var data = properties.dataDir();
         try {
             Files.createDirectories(data);
             restrictAccess(properties);
+            var helper =
+                    properties.simulated()
+                            ? null
+                            : HelperContainerHostAccess.forVolumes(runtime, data);
+            if (helper != null) {
+                cleanups.add(helper);
+            }
             var engine = properties.engineDir();
             return new PodDirectories(
                     data,
                     engine == null
                             ? Map.of()
                             : EmbeddedEngine.cniDirectories(engine, properties.nodeName()),
-                    properties.mounts().stream().map(each -> NodeMount.parse(each, data)).toList());
+                    properties.mounts().stream().map(each -> NodeMount.parse(each, data)).toList(),
+                    helper);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "set kaptan.agent.data-dir to a writable directory, not " + data, e);

@@ -6,6 +6,7 @@ import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.api.PodApiClient;
 import dev.kaptan.agent.api.PodEventRecorder;
 import dev.kaptan.agent.api.StaticPodAwareApiClient;
+import dev.kaptan.agent.copy.ContainerPauser;
 import dev.kaptan.agent.metrics.InstrumentedRuntime;
 import dev.kaptan.agent.metrics.TracedRuntime;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
@@ -17,9 +18,11 @@ import dev.kaptan.agent.staticpod.StaticPodSource;
 import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.client.workqueue.DelayScheduler;
+import dev.kaptan.runtime.ContainerFreezer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.service.Cleanups;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,6 +46,7 @@ final class RuntimeParts {
     final ContainerSimulator simulator;
     final ContainerRuntime runtime;
     final RuntimeClassResolver classes;
+    final ContainerPauser pauser;
 
     /**
      * @param isInRuntime whether the runtime still holds anything of a Pod, by UID
@@ -76,6 +80,12 @@ final class RuntimeParts {
                 Objects.requireNonNullElseGet(
                         context.runtime(), () -> connect(context, simulator, cleanups));
         classes = new ApiRuntimeClassResolver(client);
+        pauser =
+                new ContainerPauser(
+                        List.of(properties.dataDir()),
+                        context.runtime() == null
+                                ? ContainerRuntimeFactory.freezer(properties)
+                                : ContainerFreezer.NONE);
     }
 
     private static ContainerRuntime connect(

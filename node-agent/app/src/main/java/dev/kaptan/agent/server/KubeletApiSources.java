@@ -3,6 +3,7 @@ package dev.kaptan.agent.server;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.config.AgentSettings;
+import dev.kaptan.agent.copy.ContainerPauser;
 import dev.kaptan.agent.stats.VolumeStatsCache;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.DelegatedAuthorizer;
@@ -35,6 +36,7 @@ public final class KubeletApiSources {
             RuntimePodCache view,
             ContainerRuntime runtime,
             VolumeStatsCache claims,
+            ContainerPauser pauser,
             ExecutorService threads,
             InstantSource clock) {
         this.properties = settings.agent();
@@ -51,7 +53,12 @@ public final class KubeletApiSources {
                         properties.nodesOnEngine() == 1 && !properties.simulated(),
                         claims,
                         clock);
-        volumes = new VolumeProvisioner(properties.dataDir(), settings.eviction());
+        volumes = new VolumeProvisioner(properties.dataDir(), settings.eviction(), pauser);
+    }
+
+    /** Cancels the copies of volumes that are under way. */
+    public void cancelCopies() {
+        volumes.cancelCopies();
     }
 
     InProcessEndpoint.Response summary() {

@@ -1,9 +1,12 @@
 package dev.kaptan.agent.server;
 
 import dev.kaptan.agent.config.EvictionProperties;
+import dev.kaptan.agent.copy.AtomicVolumeCopy;
+import dev.kaptan.agent.copy.ContainerPauser;
 import dev.kaptan.agent.copy.VolumeCopier;
 import dev.kaptan.agent.copy.VolumeCopier.BusyException;
 import dev.kaptan.agent.copy.VolumeCopier.DirectoryRef;
+import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.agent.volume.VolumeDirectoryStore;
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
@@ -48,7 +51,7 @@ final class VolumeProvisioner implements InProcessEndpoint {
     private final VolumeDirectoryStore snapshots;
     private final VolumeCopier copies;
 
-    VolumeProvisioner(Path data, EvictionProperties eviction) {
+    VolumeProvisioner(Path data, EvictionProperties eviction, ContainerPauser pauser) {
         var threads =
                 new ThreadPoolExecutor(
                         MAX_CONCURRENT_COPIES,
@@ -65,7 +68,16 @@ final class VolumeProvisioner implements InProcessEndpoint {
         var pressure = eviction.pressure();
         volumes = new VolumeDirectoryStore(data);
         snapshots = VolumeDirectoryStore.ofSnapshots(data);
-        copies = new VolumeCopier(threads, () -> pressure.isLowOnDisk(data), TIMEOUT);
+        copies =
+                new VolumeCopier(
+                        new AtomicVolumeCopy(new PodDirectories(data), pauser),
+                        threads,
+                        () -> pressure.isLowOnDisk(data),
+                        TIMEOUT);
+    }
+
+    void cancelCopies() {
+        copies.cancelAll();
     }
 
     @Override

@@ -18,21 +18,26 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /**
  * Copies a directory that containers may modify concurrently, possibly maliciously. Each file is
  * opened relative to its parent's file descriptor and compared with an earlier stat, so replacing
  * it with a symlink cannot escape the volume.
  *
- * <p>Preserves owners, modes, times, holes, hard links and user xattrs; symlinks are copied as they
- * are. Uses reflinks where the file system supports them. Skips pipes, sockets, devices and mounts
- * below the directory.
+ * <p>Preserves owners, modes, ACLs, file capabilities, times, holes, hard links and user xattrs;
+ * symlinks are copied as they are. Uses reflinks where the file system supports them. Skips pipes,
+ * sockets, devices and mounts below the directory.
  */
 public final class DirectoryCopier {
 
     private static final int MAX_ATTEMPTS = 100;
 
     private static final long CHUNK_BYTES = 32 << 20;
+    private static final List<String> FILE_PERMISSIONS =
+            List.of("system.posix_acl_access", "security.capability");
+    private static final List<String> DIRECTORY_PERMISSIONS =
+            List.of("system.posix_acl_access", "system.posix_acl_default");
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
@@ -75,24 +80,13 @@ public final class DirectoryCopier {
     }
 
     /**
-     * Copies a directory tree.
+     * Copies a directory tree. The caller must sync the file system before it relies on the copy.
      *
      * @param source a directory that containers cannot replace
      * @param target a path that does not exist yet and that containers cannot access
-     * @throws IOException at the first file that cannot be copied; the partial copy remains
-     */
-    static void copy(Path source, Path target, AbortCheck abortCheck) throws IOException {
-        copyWithoutSync(source, target, Precopy.none(), abortCheck);
-        try (var done = NativeFileDescriptor.read(target)) {
-            done.sync();
-        }
-    }
-
-    /**
-     * Like {@link #copy}, but the caller must sync the file system before it relies on the copy.
-     *
      * @param precopy supplies the files that have not changed since {@link #precopy}; its directory
      *     must be removed afterwards
+     * @throws IOException at the first file that cannot be copied; the partial copy remains
      */
     public static void copyWithoutSync(
             Path source, Path target, Precopy precopy, AbortCheck abortCheck) throws IOException {
@@ -103,7 +97,7 @@ public final class DirectoryCopier {
      * Copies the files that are unlikely to change, and adds them to a precopy.
      *
      * @param target a temporary directory on the file system of the final copy, as for {@link
-     *     #copy}
+     *     #copyWithoutSync}
      */
     public static void precopy(Path source, Path target, Precopy precopy, AbortCheck abortCheck)
             throws IOException {
@@ -257,6 +251,12 @@ public final class DirectoryCopier {
         xattrCopier.copy(from, to);
         stat.copyOwnerTo(to);
         Files.setAttribute(to, "unix:mode", stat.mode());
+        // A change of the owner would remove the capabilities.
+        try (var held = open(from)) {
+            for (var name : stat.isDirectory() ? DIRECTORY_PERMISSIONS : FILE_PERMISSIONS) {
+                held.copyAttributeTo(to, name);
+            }
+        }
         Files.getFileAttributeView(to, BasicFileAttributeView.class)
                 .setTimes(stat.modified(), null, null);
     }

@@ -47,6 +47,7 @@ public final class VolumeCopier {
         }
     }
 
+    private final AtomicVolumeCopy atomicCopy;
     private final Executor threads;
     private final BooleanSupplier lowOnDisk;
     private final Duration timeout;
@@ -58,7 +59,12 @@ public final class VolumeCopier {
      * @param lowOnDisk whether the node is low on disk space, which aborts running copies
      * @param timeout how long to wait for a cancelled copy to stop
      */
-    public VolumeCopier(Executor threads, BooleanSupplier lowOnDisk, Duration timeout) {
+    public VolumeCopier(
+            AtomicVolumeCopy atomicCopy,
+            Executor threads,
+            BooleanSupplier lowOnDisk,
+            Duration timeout) {
+        this.atomicCopy = atomicCopy;
         this.threads = threads;
         this.lowOnDisk = lowOnDisk;
         this.timeout = timeout;
@@ -96,6 +102,16 @@ public final class VolumeCopier {
         return false;
     }
 
+    /** Cancels the copies, so that none keeps Pods paused after its agent has stopped. */
+    public void cancelAll() {
+        List<CopyTask> running;
+        synchronized (this) {
+            running = List.copyOf(copies.values());
+        }
+        running.forEach(copy -> copy.cancelled = true);
+        running.forEach(this::awaitEnd);
+    }
+
     private static void requireExists(DirectoryRef directoryRef) throws IOException {
         if (!Files.isDirectory(directoryRef.store().path(directoryRef.name()))) {
             throw new NoSuchFileException(
@@ -106,9 +122,7 @@ public final class VolumeCopier {
     private void run(CopyTask copy, DirectoryRef target) {
         @Nullable IOException failure = null;
         try {
-            var unfinished = target.store().beginStaging(target.name());
-            var source = copy.source.store().path(copy.source.name());
-            DirectoryCopier.copy(source, unfinished, () -> checkAborted(copy));
+            atomicCopy.stage(copy.source, target, () -> checkAborted(copy));
             target.store().commitStaging(target.name());
         } catch (IOException e) {
             failure = e;

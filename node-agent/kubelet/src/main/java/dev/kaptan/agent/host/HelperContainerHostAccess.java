@@ -14,6 +14,8 @@ import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
+import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,18 @@ public final class HelperContainerHostAccess
     private static final String HOST = "/host";
     private static final Path SYSTEMD = Path.of("/run/systemd");
 
+    /**
+     * Runs a command in a mount namespace whose mounts the engine sees: the agent's if it is named
+     * and on this host, and otherwise that of the helper's parent, which belongs to the engine.
+     */
+    private static final String ENTER_HOST =
+            """
+            target=$(sed -n 's/^PPid:[^0-9]*//p' "/proc/$1/status")
+            [ "$(readlink "/proc/$2/ns/mnt")" != "$3" ] || target=$2
+            shift 3
+            exec nsenter --target="$target" --mount -- "$@"
+            """;
+
     /** The directories that hold programs and their libraries, on any distribution. */
     private static final List<String> PROGRAM_DIRECTORIES =
             List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc");
@@ -47,6 +61,12 @@ public final class HelperContainerHostAccess
     private final @Nullable Path scratch;
     private final @Nullable Path tools;
     private final PodIdentity identity;
+
+    /**
+     * The directory whose mounts and files it changes; null if it is for the network or cgroups.
+     */
+    private final @Nullable Path volumes;
+
     private @Nullable String container;
 
     /**
@@ -58,6 +78,16 @@ public final class HelperContainerHostAccess
      */
     public HelperContainerHostAccess(
             ContainerRuntime runtime, String name, @Nullable Path scratch, @Nullable Path tools) {
+        this(runtime, name, scratch, tools, null);
+    }
+
+    private HelperContainerHostAccess(
+            ContainerRuntime runtime,
+            String name,
+            @Nullable Path scratch,
+            @Nullable Path tools,
+            @Nullable Path volumes) {
+        this.volumes = volumes;
         this.tools = tools;
         this.runtime = runtime;
         this.scratch = scratch;
@@ -69,11 +99,61 @@ public final class HelperContainerHostAccess
         return new HelperContainerHostAccess(runtime, name, null, null);
     }
 
+    /**
+     * Returns access to the host's mounts and files, or null if this process is root itself or is
+     * not on Linux.
+     *
+     * @param node the agent's data directory
+     */
+    public static @Nullable HelperContainerHostAccess forVolumes(
+            ContainerRuntime runtime, Path node) throws IOException {
+        if (!Files.isDirectory(Path.of("/proc/self")) || HostNetworkRulesCleaner.isRoot()) {
+            return null;
+        }
+        var name = "volumes-" + Sha256.hex(node.toRealPath().toString()).substring(0, 12);
+        return new HelperContainerHostAccess(runtime, name, null, null, node);
+    }
+
     @Override
     public synchronized void runAsRoot(List<String> command) throws IOException {
-        var result = exec(command);
+        var result = exec(volumes == null ? command : onHost(volumes, command));
         if (result.exitCode() != 0) {
             throw new IOException(result.text().strip());
+        }
+    }
+
+    /**
+     * An engine may have a namespace of its own, which receives the host's mounts but returns none.
+     */
+    private List<String> onHost(Path directory, List<String> command) throws IOException {
+        var namespace =
+                HostMounts.isSourceOfPropagation(directory)
+                        ? Files.readSymbolicLink(Path.of("/proc/self/ns/mnt")).toString()
+                        : "none";
+        var pids = Stream.of(helperPid(), ProcessHandle.current().pid()).map(String::valueOf);
+        return Stream.of(
+                        Stream.of("sh", "-c", ENTER_HOST, "enter-host"),
+                        pids,
+                        Stream.of(namespace),
+                        command.stream())
+                .flatMap(words -> words)
+                .toList();
+    }
+
+    private long helperPid() throws IOException {
+        try {
+            var pid = runtime.pid(ensureContainer());
+            if (pid == null) { // as after a restart of the engine
+                container = null;
+                pid = runtime.pid(ensureContainer());
+            }
+            if (pid == null) {
+                throw new IOException("the helper container has exited");
+            }
+            return pid;
+        } catch (ContainerRuntimeException e) {
+            container = null;
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -146,7 +226,7 @@ public final class HelperContainerHostAccess
 
     /** systemd accepts calls on its private socket only from its own PID namespace. */
     private String start() {
-        boolean hostPid = scratch == null && Files.isDirectory(SYSTEMD);
+        boolean hostPid = volumes != null || (scratch == null && Files.isDirectory(SYSTEMD));
         var sandbox =
                 runtime.runSandbox(
                         new SandboxSpec(
@@ -174,16 +254,7 @@ public final class HelperContainerHostAccess
                                 null,
                                 mounts(),
                                 ContainerResources.bestEffort(),
-                                new SecurityContext(
-                                        0L,
-                                        0L,
-                                        List.of(),
-                                        false,
-                                        false,
-                                        List.of("NET_ADMIN", "NET_RAW"),
-                                        List.of(),
-                                        false,
-                                        null),
+                                security(),
                                 false,
                                 false,
                                 false,
@@ -193,6 +264,28 @@ public final class HelperContainerHostAccess
                                 List.of()));
         runtime.startContainer(id);
         return id;
+    }
+
+    /** The engine's AppArmor profile forbids mounts. */
+    private SecurityContext security() {
+        var capabilities =
+                volumes != null
+                        ? List.of("SYS_ADMIN", "SYS_CHROOT", "SYS_PTRACE")
+                        : List.of("NET_ADMIN", "NET_RAW");
+        return new SecurityContext(
+                0L,
+                0L,
+                List.of(),
+                false,
+                false,
+                capabilities,
+                List.of(),
+                false,
+                null,
+                volumes != null ? "unconfined" : null,
+                null,
+                false,
+                false);
     }
 
     private List<Mount> mounts() {

@@ -32,8 +32,8 @@ public final class LimitsCondition {
 
     private static @Nullable String describe(Set<RuntimeFeature> features) {
         if (!features.contains(RuntimeFeature.CGROUPS)) {
-            return "the host allows no cgroups: CPU, memory, process and device limits are not"
-                    + " enforced, and Pods have no metrics";
+            return "the host allows no cgroups: CPU and process limits are not enforced, memory"
+                    + " limits only by eviction, and Pods have no metrics";
         }
         var missing = new ArrayList<String>();
         if (!features.contains(RuntimeFeature.CPU_QUOTA)) {
@@ -41,8 +41,8 @@ public final class LimitsCondition {
         }
         if (!features.contains(RuntimeFeature.MEMORY_LIMIT)) {
             missing.add(
-                    "the host has no memory controller: memory limits are not enforced, and Pods"
-                            + " have no metrics");
+                    "the host has no memory controller: memory limits are enforced only by"
+                            + " eviction, and Pods have no metrics");
         }
         return missing.isEmpty() ? null : String.join("; ", missing);
     }

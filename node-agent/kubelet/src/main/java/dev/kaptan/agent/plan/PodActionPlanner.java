@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -116,6 +117,11 @@ public final class PodActionPlanner {
     public static List<PodAction> planRemoved(Pod pod, ObservedPod observed) {
         return PodTerminationPlanner.kill(
                 pod, observed, PodLifecycleState.gracePeriodAfterRemoval(pod));
+    }
+
+    /** Plans to stop the containers of a Pod whose node stops. */
+    public static List<PodAction> planStop(Pod pod, ObservedPod observed, Duration grace) {
+        return PodTerminationPlanner.kill(pod, observed, grace);
     }
 
     /** Plans the removal of a deleted Pod's remaining runtime state. */

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.spec;
 
+import dev.kaptan.runtime.adapter.RuntimeLabels;
+
 /**
  * The container labels in which the agent stores state that must survive its restart. Labels that
  * upstream's kubelet also sets have the same names.
@@ -11,7 +13,7 @@ public final class ContainerLabels {
             "io.kubernetes.container.terminationMessagePath";
     public static final String TERMINATION_MESSAGE_POLICY =
             "io.kubernetes.container.terminationMessagePolicy";
-    public static final String GRACE_SECONDS = "io.kubernetes.pod.terminationGracePeriod";
+    public static final String GRACE_SECONDS = RuntimeLabels.GRACE_SECONDS;
 
     /** The CPU and memory that the container was created with, as a {@link ResizableResources}. */
     public static final String SIZE = "dev.kaptan.container.size";

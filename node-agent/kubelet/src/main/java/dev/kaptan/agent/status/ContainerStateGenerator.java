@@ -92,7 +92,9 @@ final class ContainerStateGenerator {
      * is shown before its backoff, and that of a sidecar with the code 0 until the restart.
      */
     private boolean staysTerminated(PodContainer container, Container latest) {
-        if (!(latest.state() instanceof Exited exit) || input.view().restartsWithAll(latest)) {
+        if (!(latest.state() instanceof Exited exit)
+                || input.view().restartsWithAll(latest)
+                || awaitsNewSandbox(container, latest)) {
             return false;
         }
         if (container.role() == ContainerRole.SIDECAR && exit.exitCode() == 0) {
@@ -119,6 +121,9 @@ final class ContainerStateGenerator {
                 && !failure.showsBackOff(input.view().now())) {
             return waiting(failure.reason(), failure.message());
         }
+        if (awaitsNewSandbox(container, exited)) {
+            return notStarted(container);
+        }
         return PodAccessors.status(input.view().pod(), container.name())
                 .filter(status ->
                         input.startsNow(container.name())
@@ -128,6 +133,22 @@ final class ContainerStateGenerator {
                         state.getWaiting() != null
                                 && "CrashLoopBackOff".equals(state.getWaiting().getReason()))
                 .orElse(null);
+    }
+
+    /**
+     * Returns whether a container has ended together with its sandbox, as when its node stops, and
+     * will run again. That is no failure of its own.
+     */
+    private boolean awaitsNewSandbox(PodContainer container, Container latest) {
+        var view = input.view();
+        var exit = ObservedPod.exit(latest);
+        return exit != null
+                && view.observed().sandboxes().stream()
+                        .anyMatch(each -> each.id().equals(latest.sandboxId()) && !each.running())
+                && (input.startsNow(container.name())
+                        || (container.role() == ContainerRole.MAIN
+                                && container.restartsAfter(exit.exitCode())
+                                && input.continues()));
     }
 
     ContainerState terminatedState(Container container) {

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.status;
 
 import dev.kaptan.agent.plan.PodAction;
+import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.plan.PodPlan;
 import dev.kaptan.agent.plan.PodSnapshot;
 
@@ -41,5 +42,16 @@ public record PodStatusInput(
                 .anyMatch(step ->
                         step instanceof PodAction.StartContainer start
                                 && start.container().equals(container));
+    }
+
+    /** Returns whether the Pod has a sandbox after the plan, and may run containers in it. */
+    boolean continues() {
+        var sandbox = view.observed().latestSandbox();
+        return view.lifetime() instanceof PodLifecycleState.Active
+                && (plan.steps().stream().anyMatch(PodAction.CreateSandbox.class::isInstance)
+                        || (sandbox != null
+                                && sandbox.running()
+                                && plan.steps().stream()
+                                        .noneMatch(PodAction.StopSandbox.class::isInstance)));
     }
 }

@@ -1,10 +1,13 @@
 package dev.kaptan.agent.volume;
 
+import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -13,13 +16,17 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Updates all files of a volume atomically, like upstream's {@code AtomicWriter}. The files are
@@ -33,10 +40,25 @@ final class AtomicWriter {
     private static final DateTimeFormatter VERSION =
             DateTimeFormatter.ofPattern("..uuuu_MM_dd_HH_mm_ss.").withZone(ZoneOffset.UTC);
 
-    private final Path root;
+    private static final int PUBLIC = 0044;
 
-    AtomicWriter(Path root) {
+    private final Path root;
+    private final Path digest;
+    private final @Nullable RootCommands helper;
+
+    /**
+     * @param digest a file outside the volume, for the content of files that the agent has given
+     *     away
+     * @param helper changes owners for an agent without root; null if it needs none
+     */
+    AtomicWriter(Path root, Path digest, @Nullable RootCommands helper) {
         this.root = root;
+        this.digest = digest;
+        this.helper = helper;
+    }
+
+    static boolean hasWritten(Path root) {
+        return Files.exists(root.resolve(DATA));
     }
 
     /**
@@ -53,7 +75,7 @@ final class AtomicWriter {
         var files = byPath.values();
         Files.createDirectories(root);
         var data = root.resolve(DATA);
-        if (Files.exists(data) && hasSameContent(data, files)) {
+        if (Files.exists(data) && isCurrent(data, files, group)) {
             return false;
         }
         var old = Files.exists(data, LinkOption.NOFOLLOW_LINKS) ? data.toRealPath() : null;
@@ -62,8 +84,9 @@ final class AtomicWriter {
         for (var file : files) {
             writeFile(fresh.resolve(file.path()), file);
         }
+        giveAway(fresh, files);
         if (group != null) {
-            group.grantReadRecursively(root); // new links inherit the group
+            group.grantReadRecursively(root, helper); // new links inherit the group
         }
         pointTo(data, fresh);
         link(files);
@@ -74,14 +97,31 @@ final class AtomicWriter {
         return true;
     }
 
-    private static boolean hasSameContent(Path data, Collection<VolumeFile> files)
+    private boolean isCurrent(
+            Path data, Collection<VolumeFile> files, @Nullable FsGroupPermissions group)
             throws IOException {
+        boolean unreadable = false;
         for (var file : files) {
             var path = data.resolve(file.path());
+            int mode = group == null ? file.mode() : file.mode() | FsGroupPermissions.READ;
             if (!Files.isRegularFile(path)
-                    || !Arrays.equals(Files.readAllBytes(path), file.content())) {
+                    || Files.size(path) != file.content().length
+                    || !Files.getPosixFilePermissions(path).equals(permissions(mode))) {
                 return false;
             }
+            try {
+                if (!Arrays.equals(Files.readAllBytes(path), file.content())) {
+                    return false;
+                }
+            } catch (AccessDeniedException givenAway) {
+                unreadable = true;
+            }
+        }
+        if (unreadable
+                && !(Files.exists(digest)
+                        && Files.readString(digest)
+                                .equals(digest(Files.readSymbolicLink(data), files)))) {
+            return false;
         }
         return FileTrees.countFiles(data.toRealPath()) == files.size();
     }
@@ -90,10 +130,35 @@ final class AtomicWriter {
         DirectoryModes.create(path.resolveSibling(""), DirectoryModes.PUBLIC);
         Files.write(path, file.content());
         setMode(path, file.mode());
-        if (file.owner() != null) {
-            int owner = Math.toIntExact(file.owner());
-            PodFileOwnership.change(path, "uid", owner);
+    }
+
+    /**
+     * The files of an agent without root would belong to whoever has its user ID in the container.
+     */
+    private void giveAway(Path version, Collection<VolumeFile> files) throws IOException {
+        var byOwner = new TreeMap<Long, List<Path>>();
+        for (var file : files) {
+            if (file.owner() != null || (helper != null && (file.mode() & PUBLIC) != PUBLIC)) {
+                byOwner.computeIfAbsent(
+                                Objects.requireNonNullElse(file.owner(), 0L),
+                                first -> new ArrayList<>())
+                        .add(version.resolve(file.path()));
+            }
         }
+        for (var each : byOwner.entrySet()) {
+            PodFileOwnership.giveTo(Math.toIntExact(each.getKey()), each.getValue(), helper);
+        }
+        if (helper != null && !byOwner.isEmpty()) {
+            Files.createDirectories(digest.getParent());
+            Files.writeString(digest, digest(version, files));
+        }
+    }
+
+    private static String digest(Path version, Collection<VolumeFile> files) {
+        return files.stream()
+                .map(file -> Sha256.hex(file.content()) + file.path())
+                .sorted()
+                .collect(Collectors.joining("\n", version.getFileName() + "\n", ""));
     }
 
     private void pointTo(Path data, Path fresh) throws IOException {

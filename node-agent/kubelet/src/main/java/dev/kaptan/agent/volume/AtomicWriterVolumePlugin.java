@@ -29,9 +29,22 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
     /** Returns the files that the volume should currently contain. */
     abstract List<VolumeFile> files(VolumeSetupContext setup);
 
+    /** Returns whether the volume has Secrets or keys, which stay in memory. */
+    boolean isConfidential(Volume volume) {
+        return false;
+    }
+
     /** Creates the volume's directory, with the mode of the tmpfs that the kubelet mounts. */
     void createRoot(Path root) throws IOException {
         DirectoryModes.create(root, 01777);
+    }
+
+    private void keepInMemory(Path root, Volume volume) throws IOException {
+        // A mount over files that containers use would hide every update from them.
+        if (isConfidential(volume) && !AtomicWriter.hasWritten(root)) {
+            // If it fails, the Pods' private directory must suffice.
+            TmpfsMounter.mount(root, null, directories.helper());
+        }
     }
 
     @Override
@@ -39,8 +52,11 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
         var files = files(setup);
         var root = path(setup.pod(), setup.volume());
         createRoot(root);
+        keepInMemory(root, setup.volume());
         createNestedMountPoints(setup, root);
-        new AtomicWriter(root).write(files, FsGroupPermissions.of(setup.pod()));
+        var digest = directories.pluginState(setup.uid(), directory(), setup.volume().getName());
+        new AtomicWriter(root, digest, directories.helper())
+                .write(files, FsGroupPermissions.of(setup.pod()));
     }
 
     /**

@@ -172,13 +172,13 @@ public final class ContainerMountResolver {
     }
 
     /** Like the kubelet, only logs the cause of a failure, which may describe the host's files. */
-    private static Path mountSubPath(
+    private Path mountSubPath(
             PodContainer container, Volume volume, Path root, String subPath, Path target) {
         boolean mayCreate = volume.getImage() == null; // even in a ConfigMap, as the kubelet does
         boolean creates = false;
         try {
             creates = mayCreate && isAbsent(root.resolve(subPath));
-            return SubPathMounter.of(root, subPath, target, mayCreate);
+            return SubPathMounter.of(root, subPath, target, mayCreate, directories.helper());
         } catch (IOException | PodConfigException | InvalidPathException e) {
             LOG.warn("Failed to mount a subPath at {}: {}", target, e.toString());
             throw PodConfigException.of(

@@ -63,13 +63,13 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         }
         var group = FsGroupPermissions.of(setup.pod());
         if (group != null) {
-            group.grantWriteInPod(path);
+            group.grantWriteInPod(path, directories.helper());
         }
         Files.createDirectories(ready.getParent());
         Files.writeString(ready, onDisk ? ON_DISK : IN_MEMORY);
     }
 
-    private static boolean isOnDisk(VolumeSetupContext setup, Path path) throws IOException {
+    private boolean isOnDisk(VolumeSetupContext setup, Path path) throws IOException {
         var medium = Objects.requireNonNullElse(setup.volume().getEmptyDir().getMedium(), "");
         if (medium.startsWith(HugetlbfsMounter.MEDIUM)) {
             HugetlbfsMounter.mount(setup.pod(), medium, limit(setup.volume()), path);
@@ -83,9 +83,9 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         };
     }
 
-    private static boolean mountTmpfs(VolumeSetupContext setup, Path path) throws IOException {
+    private boolean mountTmpfs(VolumeSetupContext setup, Path path) throws IOException {
         var size = MemoryVolumeSize.of(setup.pod(), setup.volume().getEmptyDir().getSizeLimit());
-        var failure = TmpfsMounter.mount(path, size);
+        var failure = TmpfsMounter.mount(path, size, directories.helper());
         if (failure != null) {
             setup.warnings()
                     .accept(

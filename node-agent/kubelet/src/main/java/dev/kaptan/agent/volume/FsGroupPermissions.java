@@ -3,6 +3,7 @@ package dev.kaptan.agent.volume;
 import dev.kaptan.agent.tree.FileStat;
 import dev.kaptan.agent.tree.TreeWalk;
 import dev.kaptan.linux.NativeFileDescriptor;
+import dev.kaptan.runtime.cgroup.RootCommands;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -13,11 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Applies a Pod's {@code fsGroup} to files, with upstream's mode bits (SetVolumeOwnership). */
 record FsGroupPermissions(int gid) {
 
-    private static final int READ = 0440;
+    static final int READ = 0440;
     private static final int READ_WRITE = 0660;
     private static final int SET_GID_AND_EXECUTE = 02110;
     private static final int ALL_BITS = 07777;
@@ -32,25 +34,44 @@ record FsGroupPermissions(int gid) {
     /**
      * Grants the group read access to a tree. Write access is omitted, because some programs reject
      * group-writable key files.
+     *
+     * @param root a tree that containers cannot change
+     * @param helper acts for an agent without root; null if it needs none
      */
-    void grantReadRecursively(Path root) throws IOException {
+    void grantReadRecursively(Path root, @Nullable RootCommands helper) throws IOException {
+        if (helper != null) {
+            run(
+                    helper,
+                    "chgrp -hR $1 \"$2\" && chmod -R ug+r \"$2\" && find \"$2\" -type d -exec chmod"
+                            + " ug+x,g+s {} +",
+                    root);
+            return;
+        }
         var paths = new ArrayList<Path>();
         try (var walk = Files.walk(root)) {
             walk.forEach(paths::add);
         }
         for (var path : paths) {
-            grantInPod(path, READ);
+            grant(path, READ);
         }
     }
 
     /** Grants the group write access to the new directory of an {@code emptyDir}. */
-    void grantWriteInPod(Path directory) throws IOException {
-        grantInPod(directory, READ_WRITE);
+    void grantWriteInPod(Path directory, @Nullable RootCommands helper) throws IOException {
+        if (helper == null) {
+            grantWrite(directory);
+        } else {
+            run(helper, "chgrp $1 \"$2\" && chmod ug+rwx,g+s \"$2\"", directory);
+        }
+    }
+
+    private void run(RootCommands helper, String script, Path path) throws IOException {
+        helper.runAsRoot(
+                List.of("sh", "-c", script, "fsGroup", Integer.toString(gid), path.toString()));
     }
 
     private void grantWrite(Path path) throws IOException {
-        PodFileOwnership.set(path, "gid", gid);
-        addBits(path, READ_WRITE);
+        grant(path, READ_WRITE);
     }
 
     /**
@@ -91,8 +112,8 @@ record FsGroupPermissions(int gid) {
                 && ((Integer) Files.getAttribute(directory, "unix:mode") & desired) == desired;
     }
 
-    private void grantInPod(Path path, int bits) throws IOException {
-        PodFileOwnership.change(path, "gid", gid);
+    private void grant(Path path, int bits) throws IOException {
+        PodFileOwnership.set(path, "gid", gid);
         addBits(path, bits);
     }
 

@@ -48,6 +48,8 @@ public final class KubeletManagedFileWriter {
             Files.createDirectories(directories.of(uid));
             writeReadable(directories.hosts(uid), hosts(pod, hostname, ips));
             var cluster = dns.get();
+            new ShutdownSpecs(directories)
+                    .write(pod, cluster.nodeAddresses().stream().findFirst().orElse(null));
             var desired = ResolvConf.of(pod, readHost("resolv.conf"), cluster);
             var fitting = desired.truncated();
             // Unlike a kubelet's, the cluster DNS servers can change during a sandbox's life.

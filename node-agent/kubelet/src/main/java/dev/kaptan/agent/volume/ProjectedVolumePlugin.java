@@ -46,6 +46,13 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     @Override
+    boolean isConfidential(Volume volume) {
+        return volume.getProjected().getSources().stream()
+                .anyMatch(
+                        source -> source.getSecret() != null || source.getPodCertificate() != null);
+    }
+
+    @Override
     List<VolumeFile> files(VolumeSetupContext setup) {
         var projected = setup.volume().getProjected();
         int mode = mode(projected.getDefaultMode());

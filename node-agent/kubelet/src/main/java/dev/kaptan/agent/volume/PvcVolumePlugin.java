@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  * the Pod keeps the data.
  */
 final class PvcVolumePlugin implements VolumePlugin {
+    static final String DIRECTORY = "kubernetes.io~claim";
+
     /** The annotation of a PersistentVolume whose users get a supplemental group. */
     private static final String GID = "pv.beta.kubernetes.io/gid";
 
@@ -51,7 +53,7 @@ final class PvcVolumePlugin implements VolumePlugin {
 
     @Override
     public String directory() {
-        return "kubernetes.io~claim";
+        return DIRECTORY;
     }
 
     @Override

@@ -2,14 +2,9 @@ package dev.kaptan.agent.volume;
 
 import io.fabric8.kubernetes.api.model.Volume;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The {@code secret} volume plugin: one file for each key. Uses tmpfs if the agent has the
- * privilege to mount it.
- */
+/** The {@code secret} volume plugin: one file for each key. It is a tmpfs. */
 final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
 
     SecretVolumePlugin(PodDirectories directories) {
@@ -27,9 +22,8 @@ final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     @Override
-    void createRoot(Path root) throws IOException {
-        super.createRoot(root);
-        TmpfsMounter.mount(root, null); // if it fails, the Pods' private directory must suffice
+    boolean isConfidential(Volume volume) {
+        return true;
     }
 
     @Override

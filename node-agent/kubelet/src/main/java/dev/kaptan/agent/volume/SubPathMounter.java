@@ -1,8 +1,11 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -29,15 +32,21 @@ final class SubPathMounter {
     private SubPathMounter() {}
 
     /**
-     * Bind-mounts a subPath and returns the mount point, which containers cannot redirect. Returns
-     * the subPath's own path if the agent lacks the privilege to mount.
+     * Bind-mounts a subPath and returns the mount point, which containers cannot redirect.
      *
      * @param subPath a path relative to the volume
      * @param target the mount point
      * @param mayCreate whether to create missing directories; false for image volumes, which Pods
      *     share
+     * @param helper mounts for an agent without root; null if it needs none
      */
-    static Path of(Path volume, String subPath, Path target, boolean mayCreate) throws IOException {
+    static Path of(
+            Path volume,
+            String subPath,
+            Path target,
+            boolean mayCreate,
+            @Nullable RootCommands helper)
+            throws IOException {
         var desired = Path.of(subPath).normalize();
         if (desired.isAbsolute() || desired.startsWith("..")) {
             throw escapesVolume(subPath);
@@ -50,7 +59,7 @@ final class SubPathMounter {
         if (!mayCreate && !Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("no such file or directory");
         }
-        return part.equals(root) ? volume : bindMount(part, open(root, part), target);
+        return part.equals(root) ? volume : bindMount(part, open(root, part), target, helper);
     }
 
     /**
@@ -147,8 +156,9 @@ final class SubPathMounter {
         }
     }
 
-    private static Path bindMount(Path part, Object key, Path target) throws IOException {
-        HostMounts.unmountBelow(target);
+    private static Path bindMount(Path part, Object key, Path target, @Nullable RootCommands helper)
+            throws IOException {
+        HostMounts.unmountBelow(target, helper);
         FileTrees.delete(target);
         Files.createDirectories(target.getParent());
         if (Files.isDirectory(part)) {
@@ -156,19 +166,13 @@ final class SubPathMounter {
         } else {
             Files.createFile(target);
         }
-        var failure = HostMounts.mount("--bind", part.toString(), target.toString());
+        var failure = HostMounts.mountWith(helper, "--bind", part.toString(), target.toString());
         if (failure != null) {
-            // Containers can make the mount fail on purpose. Skip the bind mount only if mounting
-            // the agent's own directory fails too, which proves that it lacks the privilege.
-            if (HostMounts.mount("--bind", target.toString(), target.toString()) == null) {
-                HostMounts.unmountBelow(target);
-                throw new IOException("cannot mount the subPath: " + failure);
-            }
-            return part;
+            throw new IOException("cannot mount the subPath: " + failure);
         }
         var seen = Files.readAttributes(target, BasicFileAttributes.class).fileKey();
         if (!key.equals(seen)) {
-            HostMounts.unmountBelow(target);
+            HostMounts.unmountBelow(target, helper);
             throw PodConfigException.of(
                     "the volume's directories changed while they were being mounted");
         }

@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -295,7 +294,7 @@ public final class VolumeManager {
         mounted.remove(uid);
         try {
             if (drivers.hasVolumes(uid)) {
-                HostMounts.unmountBelow(directories.subPaths(uid));
+                HostMounts.unmountBelow(directories.subPaths(uid), directories.helper());
                 drivers.release(uid);
             }
         } catch (IOException e) {
@@ -312,7 +311,7 @@ public final class VolumeManager {
             view.remove(
                     uid,
                     () -> {
-                        HostMounts.unmountBelow(directories.of(uid));
+                        HostMounts.unmountBelow(directories.of(uid), directories.helper());
                         SafeTreeRemover.remove(directories.all(), uid);
                     });
             images.removeUnused();
@@ -323,14 +322,8 @@ public final class VolumeManager {
 
     /** Returns the UIDs of the Pods that have data on this node's disk. */
     public Set<String> uids() {
-        var uids = new HashSet<String>();
-        if (!Files.isDirectory(directories.all())) {
-            return uids;
-        }
-        try (var entries = Files.newDirectoryStream(directories.all())) {
-            entries.forEach(entry -> uids.add(entry.getFileName().toString()));
-            uids.removeIf(name -> !PodDirectories.isUid(name));
-            return uids;
+        try {
+            return directories.uids();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,7 +24,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -133,7 +132,7 @@ public final class ContainerStarter {
 
     private void reportUnenforcedLimits(
             Pod pod, PodContainer container, ContainerResources resources) {
-        if (resources.cpuQuotaMicros() == 0 && resources.memoryLimitBytes() == 0) {
+        if (resources.cpuQuotaMicros() == 0) {
             return;
         }
         var known = features;
@@ -141,20 +140,12 @@ public final class ContainerStarter {
             known = runtime.info().features();
             features = known;
         }
-        var limits = new ArrayList<String>();
-        if (resources.cpuQuotaMicros() > 0 && !known.contains(RuntimeFeature.CPU_QUOTA)) {
-            limits.add("cpu");
-        }
-        if (resources.memoryLimitBytes() > 0 && !known.contains(RuntimeFeature.MEMORY_LIMIT)) {
-            limits.add("memory");
-        }
-        if (!limits.isEmpty()) {
+        if (!known.contains(RuntimeFeature.CPU_QUOTA)) {
             events.warning(
                     pod,
                     container.name(),
                     "LimitsNotEnforced",
-                    "This node does not enforce the container's limit of "
-                            + String.join(" and ", limits));
+                    "This node does not enforce the container's limit of cpu");
         }
     }
 

@@ -153,6 +153,11 @@ public record LocalPodHost(
     }
 
     @Override
+    public boolean isStopping() {
+        return new NodeStopMarker(directories.node()).isSet();
+    }
+
+    @Override
     public boolean owns(String uid) {
         return volumes.owns(uid);
     }

@@ -111,6 +111,10 @@ public final class PodActionExecutor {
         }
     }
 
+    boolean isNodeStopping() {
+        return host.isStopping();
+    }
+
     /** Applies a shortened grace period while the Pod's containers are being stopped. */
     void shortenGracePeriod(String uid, @Nullable Pod pod) {
         killer.shortenGracePeriod(uid, pod);

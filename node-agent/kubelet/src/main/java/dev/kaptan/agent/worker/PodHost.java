@@ -113,6 +113,11 @@ public interface PodHost {
     /** Returns what an exited container wrote to its {@code terminationMessagePath}, or "". */
     String terminationMessage(Container container);
 
+    /** Returns whether a {@link NodePodStopper} is stopping the node's Pods. */
+    default boolean isStopping() {
+        return false;
+    }
+
     /** Returns whether this node started the Pod. */
     boolean owns(String uid);
 

@@ -203,6 +203,10 @@ final class PodWorker {
     private Instant sync() {
         finished = false;
         planned = Instant.MAX;
+        if (context.steps().isNodeStopping() && context.evictionState().eviction(uid) == null) {
+            context.prober().stopLivenessAndStartup(uid);
+            return context.clock().instant().plus(FIRST_RETRY);
+        }
         try {
             var pod = context.pods().pod(uid);
             var nextSync = pod == null ? syncOrphan() : sync(statusWriter.newest(pod));

@@ -36,7 +36,7 @@ class DirectoryCopierTest {
     }
 
     private void copy() throws IOException {
-        DirectoryCopier.copy(source, target, () -> {});
+        DirectoryCopier.copyWithoutSync(source, target, Precopy.none(), () -> {});
     }
 
     private static String shell(Path where, String command) throws Exception {
@@ -53,6 +53,35 @@ class DirectoryCopierTest {
     /** Lists a tree with {@code find}; file names need not be valid text. */
     private static String listing(Path tree) throws Exception {
         return shell(tree, "find . -printf '%P|%y|%m|%U|%G|%n|%l|%T@\\n' | LC_ALL=C sort | od -c");
+    }
+
+    /** Without its ACL, a file's mask would become the permissions of its group. */
+    @Test
+    void keepsAclsAndFileCapabilities() throws Exception {
+        var python = "python3 -c 'import os, struct\n%s'";
+        var acl =
+                "struct.pack(\"<I\" + \"HHi\" * 5, 2, 1, 6, -1, 2, 6, 1234, 4, 0, -1, 16, 6, -1,"
+                        + " 32, 0, -1)";
+        shell(
+                source,
+                "touch file; mkdir shared; "
+                        + python.formatted(
+                                """
+                                os.setxattr("file", "system.posix_acl_access", %1$s)
+                                os.setxattr("shared", "system.posix_acl_default", %1$s)
+                                os.setxattr("file", "security.capability", struct.pack("<5I", 2 << 24, 1 << 10, 0, 0, 0))
+                                """
+                                        .formatted(acl)));
+
+        copy();
+
+        var print =
+                python.formatted(
+                        "print([(a, os.getxattr(f, a)) for f in (\"file\", \"shared\") for a in"
+                                + " sorted(os.listxattr(f))])");
+        assertThat(shell(target, print))
+                .contains("security.capability")
+                .isEqualTo(shell(source, print));
     }
 
     /**

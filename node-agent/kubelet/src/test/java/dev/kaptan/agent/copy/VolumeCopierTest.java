@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.agent.copy.VolumeCopier.BusyException;
 import dev.kaptan.agent.copy.VolumeCopier.DirectoryRef;
+import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.agent.volume.VolumeDirectoryStore;
+import dev.kaptan.runtime.ContainerFreezer;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -49,7 +52,13 @@ class VolumeCopierTest {
     }
 
     private VolumeCopier copies(Duration timeout) {
-        return new VolumeCopier(threads, () -> shortOfDisk.getAsBoolean(), timeout);
+        return new VolumeCopier(
+                new AtomicVolumeCopy(
+                        new PodDirectories(data),
+                        new ContainerPauser(List.of(data), ContainerFreezer.NONE)),
+                threads,
+                () -> shortOfDisk.getAsBoolean(),
+                timeout);
     }
 
     @AfterEach

@@ -62,6 +62,31 @@ class PodStatusGeneratorTest {
     }
 
     @Test
+    void aContainerThatStoppedWithItsNodeShowsNoErrorUnlessItHasEnded() {
+        var restarting =
+                new FakePodRuntime(pod("Always", container("a")))
+                        .sandbox(0, false)
+                        .exited("a", 0, 143);
+        var container = status(restarting).getContainerStatuses().getFirst();
+        assertThat(container.getState().getWaiting().getReason()).isEqualTo("ContainerCreating");
+        assertThat(container.getLastState().getTerminated().getExitCode()).isEqualTo(143);
+        assertThat(status(restarting).getPhase()).isEqualTo("Running");
+
+        var ended =
+                new FakePodRuntime(pod("Never", container("a")))
+                        .sandbox(0, false)
+                        .exited("a", 0, 143);
+        assertThat(
+                        status(ended)
+                                .getContainerStatuses()
+                                .getFirst()
+                                .getState()
+                                .getTerminated()
+                                .getReason())
+                .isEqualTo("Error");
+    }
+
+    @Test
     void reportsRecursiveReadOnlyMounts() {
         var app =
                 new ContainerBuilder(container("a"))

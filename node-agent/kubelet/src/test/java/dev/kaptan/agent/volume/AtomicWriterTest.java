@@ -19,7 +19,7 @@ class AtomicWriterTest {
 
     @Test
     void exposesFilesThroughSymlinksAndSwapsThemAtomically() throws Exception {
-        var directory = new AtomicWriter(root);
+        var directory = new AtomicWriter(root, root.resolveSibling("unused"), null);
         assertThat(directory.write(List.of(VolumeFile.of("a", "1", 0644)), null)).isTrue();
         var first = root.resolve("..data").toRealPath();
         assertThat(directory.write(List.of(VolumeFile.of("a", "1", 0644)), null)).isFalse();
@@ -44,7 +44,9 @@ class AtomicWriterTest {
     @Test
     void rejectsContentAboveTheSizeLimit() {
         var files = Collections.nCopies(20, new VolumeFile("a", new byte[1 << 20], 0644));
-        assertThatThrownBy(() -> new AtomicWriter(root).write(files, null))
+        assertThatThrownBy(() ->
+                        new AtomicWriter(root, root.resolveSibling("unused"), null)
+                                .write(files, null))
                 .isInstanceOf(PodConfigException.class);
     }
 

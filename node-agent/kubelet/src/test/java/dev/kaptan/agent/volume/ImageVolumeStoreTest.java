@@ -177,11 +177,11 @@ class ImageVolumeStoreTest {
                 new TestLayerBuilder().file("a/b", "1").symbolicLink("out", "/etc").end());
         var root = ensure(pod("first", "links:1", "IfNotPresent"));
         var target = directory.resolve("mounted");
-        assertThat(SubPathMounter.of(root, "a", target, false).resolve("b")).hasContent("1");
+        assertThat(SubPathMounter.of(root, "a", target, false, null).resolve("b")).hasContent("1");
         HostMounts.unmountBelow(directory);
-        assertThatThrownBy(() -> SubPathMounter.of(root, "c", target, false))
+        assertThatThrownBy(() -> SubPathMounter.of(root, "c", target, false, null))
                 .hasMessage("no such file or directory");
-        assertThatThrownBy(() -> SubPathMounter.of(root, "out", target, false))
+        assertThatThrownBy(() -> SubPathMounter.of(root, "out", target, false, null))
                 .hasMessageContaining("is outside of its volume");
     }
 

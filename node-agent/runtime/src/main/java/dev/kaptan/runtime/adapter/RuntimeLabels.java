@@ -30,9 +30,14 @@ public final class RuntimeLabels {
     /** The label that stores an image's repository digest if the engine reports only its ID. */
     public static final String IMAGE_DIGEST = "dev.kaptan.image-digest";
 
+    public static final String POD_UID = "io.kubernetes.pod.uid";
+
+    /** The Pod's termination grace period in seconds, which the agent adds to a container. */
+    public static final String GRACE_SECONDS = "io.kubernetes.pod.terminationGracePeriod";
+
     private static final String POD_NAMESPACE = "io.kubernetes.pod.namespace";
     private static final String POD_NAME = "io.kubernetes.pod.name";
-    private static final String POD_UID = "io.kubernetes.pod.uid";
+
     private static final String CONTAINER_NAME = "io.kubernetes.container.name";
     private static final String SANDBOX_ID = "io.kubernetes.sandbox.id";
     private static final String ATTEMPT = "dev.kaptan.attempt";

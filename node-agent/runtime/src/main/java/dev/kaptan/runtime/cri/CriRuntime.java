@@ -249,6 +249,11 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
+    public @Nullable Long pid(String containerId) {
+        return IgnoreNotFound.orNull(() -> containers.pid(containerId));
+    }
+
+    @Override
     public @Nullable ExtendedContainerStats details(String containerId) {
         return statsProvider.details(containerId);
     }

@@ -25,6 +25,8 @@ import java.util.Objects;
 /** Manages the containers of Pods, each joined to its sandbox. */
 final class DockerContainerClient {
 
+    private static final int MAX_STOP_SECONDS = 600;
+
     private final DockerEngineClient engine;
     private final HostFeatureDetector features;
     private final DockerImageClient images;
@@ -106,6 +108,10 @@ final class DockerContainerClient {
         var digest = images.repositoryDigest(spec.imageId(), spec.imageReference());
         if (digest != null) {
             Objects.requireNonNull(command.getLabels()).put(RuntimeLabels.IMAGE_DIGEST, digest);
+        }
+        var grace = spec.labels().get(RuntimeLabels.GRACE_SECONDS);
+        if (grace != null) { // for the shutdown of the engine
+            command.withStopTimeout(Math.clamp(Long.parseLong(grace), 1, MAX_STOP_SECONDS));
         }
         command.getHostConfig().withCgroupParent(sandbox.getHostConfig().getCgroupParent());
         return engine.isPodman()

@@ -265,6 +265,13 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
+    public @Nullable Long pid(String containerId) {
+        var found = ContainerInspector.find(engine, containerId);
+        var pid = found == null ? null : found.getState().getPidLong();
+        return pid == null || pid == 0 ? null : pid;
+    }
+
+    @Override
     public @Nullable ExtendedContainerStats details(String containerId) {
         return statsProvider.details(containerId);
     }

@@ -144,6 +144,18 @@ public final class OuterEngine implements AutoCloseable {
                 image.path("Id").asText(), image.path("Architecture").asText(), labels);
     }
 
+    /** Sends a request without a body, and returns the body of the response. */
+    String send(String method, String target) {
+        var response = engine.http().call(method, target, null);
+        DockerExceptionTranslator.check(Kind.OTHER, response);
+        return response.text();
+    }
+
+    /** Stops a container, if it exists, and kills it after the grace period. */
+    public void stopContainer(String container, Duration grace) {
+        new ContainerRemover(engine).stop(container, grace);
+    }
+
     /** Kills and removes a container, if it exists. Those that share its processes end with it. */
     public void removeContainer(String container) {
         new ContainerRemover(engine).remove(container);

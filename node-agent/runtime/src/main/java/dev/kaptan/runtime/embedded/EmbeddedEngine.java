@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.linux.UserNamespace;
+import dev.kaptan.runtime.ContainerFreezer;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.PodCidrs;
 import dev.kaptan.runtime.cgroup.CgroupTree;
 import dev.kaptan.runtime.cgroup.HostCapabilities;
+import dev.kaptan.runtime.cri.ContainerdFreezer;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
@@ -130,6 +132,11 @@ public final class EmbeddedEngine {
     /** Returns a {@code ctr} command line for the Pods and images of the engine in a directory. */
     public static List<String> ctrCommand(Path directory, String... arguments) {
         return new EngineDirectoryLayout(directory).ctrCommand(arguments);
+    }
+
+    public static ContainerFreezer freezer(Path directory) {
+        var files = new EngineDirectoryLayout(directory);
+        return new ContainerdFreezer(files.socket(), files.ctrCommand());
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.service.Program;
 
 import org.jspecify.annotations.Nullable;
@@ -32,10 +33,18 @@ public final class HostMounts {
 
     /** Runs {@code mount} with these options. Returns the error, or null on success. */
     public static @Nullable String mount(String... options) throws IOException {
-        var command = new String[options.length + 1];
-        command[0] = "mount";
-        System.arraycopy(options, 0, command, 1, options.length);
-        return run(command);
+        return mountWith(null, options);
+    }
+
+    /**
+     * Like {@link #mount}.
+     *
+     * @param helper runs the program for a process without root; null to run it directly
+     */
+    public static @Nullable String mountWith(@Nullable RootCommands helper, String... options) {
+        return run(
+                helper,
+                Stream.concat(Stream.of("mount"), Stream.of(options)).toArray(String[]::new));
     }
 
     /**
@@ -67,7 +76,25 @@ public final class HostMounts {
      *
      * @param source the device, and the directory of its file system that is mounted
      */
-    record Entry(String id, String source, Path point, boolean shared) {}
+    record Entry(String id, String source, Path point, List<String> tags) {
+
+        boolean shared() {
+            return has("shared:");
+        }
+
+        private boolean has(String prefix) {
+            return tags.stream().anyMatch(tag -> tag.startsWith(prefix));
+        }
+    }
+
+    /**
+     * Returns whether mounts in a directory propagate to other namespaces, and not only from them.
+     */
+    public static boolean isSourceOfPropagation(Path directory) throws IOException {
+        return containing(read(MOUNTINFO), directory.toRealPath())
+                .filter(mount -> mount.shared() && !mount.has("master:"))
+                .isPresent();
+    }
 
     /** Reads bytes and not text, because a mount point need not be valid in any encoding. */
     static List<Entry> read(Path mountinfo) throws IOException {
@@ -79,8 +106,7 @@ public final class HostMounts {
                                 fields.getFirst(),
                                 fields.get(2) + " " + fields.get(3),
                                 path(unescaped(fields.get(4))),
-                                fields.subList(6, fields.indexOf("-")).stream()
-                                        .anyMatch(tag -> tag.startsWith("shared:"))))
+                                fields.subList(6, fields.indexOf("-"))))
                 .toList();
     }
 
@@ -96,8 +122,14 @@ public final class HostMounts {
      * this, because the mounts may contain host files.
      */
     public static void unmountBelow(Path directory) throws IOException {
+        unmountBelow(directory, null);
+    }
+
+    /** Like {@link #unmountBelow(Path)}, with a helper as for {@link #mountWith}. */
+    public static void unmountBelow(Path directory, @Nullable RootCommands helper)
+            throws IOException {
         for (var mounted : below(directory).reversed()) {
-            var failure = run("umount", mounted.toString());
+            var failure = run(helper, "umount", mounted.toString());
             if (failure != null) {
                 throw new IOException("cannot unmount " + mounted + ": " + failure);
             }
@@ -110,7 +142,7 @@ public final class HostMounts {
      */
     public static void detachBelow(Path directory) throws IOException {
         for (var mounted : below(directory).reversed()) {
-            run("umount", "--lazy", mounted.toString());
+            run(null, "umount", "--lazy", mounted.toString());
         }
         var left = below(directory);
         if (!left.isEmpty()) {
@@ -148,7 +180,15 @@ public final class HostMounts {
                 });
     }
 
-    private static @Nullable String run(String... command) {
+    private static @Nullable String run(@Nullable RootCommands helper, String... command) {
+        if (helper != null) {
+            try {
+                helper.runAsRoot(List.of(command));
+                return null;
+            } catch (IOException e) {
+                return String.valueOf(e.getMessage());
+            }
+        }
         var result = Program.of(command).timeout(TIMEOUT).run();
         return result.succeeded() ? null : result.output().strip();
     }

@@ -372,6 +372,11 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     @Override
+    public @Nullable Long pid(String containerId) {
+        return null;
+    }
+
+    @Override
     public @Nullable ExtendedContainerStats details(String containerId) {
         checkAvailable();
         InMemoryContainer container = containers.find(containerId);

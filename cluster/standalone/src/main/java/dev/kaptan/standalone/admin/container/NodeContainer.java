@@ -15,6 +15,7 @@ import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.Sha256;
+import dev.kaptan.standalone.supervisor.ClusterStopper;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,8 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
 
     private static final String SPEC_LABEL = "dev.kaptan.spec";
 
-    /** Allows for the cluster's shutdown and the Pods' grace period in the entrypoint. */
-    private static final int STOP_SECONDS = 60;
+    /** The entrypoint exits as soon as the Pods and the cluster have stopped. */
+    private static final Duration STOP_TIMEOUT = ClusterStopper.TIMEOUT_WITH_PODS;
 
     private @Nullable InspectContainerResponse inspect() {
         return engine.callIfPresent(docker -> docker.inspectContainerCmd(name).exec());
@@ -93,6 +94,7 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
                         .withLabels(Map.of(SPEC_LABEL, fingerprint(image, spec)))
                         .withEnv(spec.environment())
                         .withCmd("resume")
+                        .withStopTimeout((int) STOP_TIMEOUT.toSeconds())
                         .withExposedPorts(port)
                         .withHostConfig(host)
                         .exec());
@@ -210,7 +212,7 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
 
     private void removeContainer(boolean gracefully) {
         if (gracefully && isRunning()) {
-            engine.call(docker -> docker.stopContainerCmd(name).withTimeout(STOP_SECONDS).exec());
+            engine.stopContainer(name, STOP_TIMEOUT);
         }
         engine.removeContainer(name);
     }

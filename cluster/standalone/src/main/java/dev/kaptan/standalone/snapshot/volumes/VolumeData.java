@@ -2,6 +2,7 @@ package dev.kaptan.standalone.snapshot.volumes;
 
 import static dev.kaptan.standalone.datadir.DataDirectoryLayout.children;
 
+import dev.kaptan.agent.copy.ContainerPauser;
 import dev.kaptan.agent.copy.DirectoryCopier;
 import dev.kaptan.agent.copy.Precopy;
 import dev.kaptan.agent.volume.SafeTreeRemover;
@@ -48,7 +49,6 @@ public record VolumeData(Path dataDirectory) {
     public static final String REPLACED = "snapshots/.replaced";
 
     private static final String PRECOPY = "precopy";
-    private static final int ATTEMPTS = 5;
 
     /** Other state that is saved at the same moment as the volumes. */
     public interface Moment {
@@ -159,7 +159,7 @@ public record VolumeData(Path dataDirectory) {
                         StandardOpenOption.WRITE)) {
             lock.lock();
             for (int attempt = 1; !copyPaused(target, moment); attempt++) {
-                if (attempt == ATTEMPTS) {
+                if (attempt == ContainerPauser.ATTEMPTS) {
                     throw new IOException(
                             "volumes or their containers keep changing, or cannot be paused");
                 }
@@ -182,7 +182,6 @@ public record VolumeData(Path dataDirectory) {
     private boolean copyPaused(Path target, Moment moment) throws IOException {
         markSaved(target);
         var users = users();
-        pauser().resume();
         try {
             var precopy =
                     users.running().isEmpty() ? Precopy.none() : precopy(target.resolve(PRECOPY));
@@ -208,32 +207,18 @@ public record VolumeData(Path dataDirectory) {
 
     private boolean copyPaused(Path target, Moment moment, VolumeUsers users, Precopy precopy)
             throws IOException {
-        var running = users.running();
-        var onExit = new Thread(this::resumeOnExit);
-        Runtime.getRuntime().addShutdownHook(onExit);
-        try (var _ = pauser().pause(running)) {
-            if (!running.isEmpty() && !users.running().isEmpty()) {
+        try (var pause = pauser().current().pause(users::podUids)) {
+            if (!pause.isComplete()) {
                 return false;
             }
             var directories = directories(dataDirectory);
             moment.begin();
             copyAll(directories, target::resolve, precopy);
             // A container may have started, or the lease may have expired.
-            boolean frozen = users.running().isEmpty();
+            boolean frozen = pause.isUnbroken();
             moment.end();
             // The agents go on creating and deleting volumes.
             return frozen && directories.equals(directories(dataDirectory));
-        } finally {
-            Runtime.getRuntime().removeShutdownHook(onExit);
-        }
-    }
-
-    private void resumeOnExit() {
-        try {
-            pauser().resume();
-        } catch (IOException e) {
-            System.err.println(
-                    "kaptan: Pods stay paused until their lease expires: " + e.getMessage());
         }
     }
 

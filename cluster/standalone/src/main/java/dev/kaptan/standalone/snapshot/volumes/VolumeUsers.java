@@ -10,7 +10,6 @@ import dev.kaptan.standalone.supervisor.PodContainers;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -25,14 +24,15 @@ record VolumeUsers(DataDirectoryLayout layout) {
     }
 
     private Set<String> pods(String node) throws IOException {
-        var uids = new TreeSet<String>();
-        var pods = layout.nodeDirectories().resolve(node).resolve("pods");
-        for (var uid : DataDirectoryLayout.children(pods)) {
+        var directories = new PodDirectories(layout.nodeDirectories().resolve(node));
+        var volumes = Path.of("nodes", node, "volumes");
+        var uids =
+                new TreeSet<>(
+                        directories.claimingPods(
+                                each -> each.resolveSibling("").endsWith(volumes)));
+        for (var uid : EmptyDirs.canBeSaved() ? directories.uids() : Set.<String>of()) {
             try {
-                if (usesVolumeOf(node, pods.resolve(uid).resolve("volumes/kubernetes.io~claim"))
-                        || (EmptyDirs.canBeSaved()
-                                && PodDirectories.isUid(uid)
-                                && !new EmptyDirs(pods.resolveSibling("")).onDisk(uid).isEmpty())) {
+                if (!new EmptyDirs(directories.node()).onDisk(uid).isEmpty()) {
                     uids.add(uid);
                 }
             } catch (NoSuchFileException removed) {
@@ -42,26 +42,17 @@ record VolumeUsers(DataDirectoryLayout layout) {
         return uids;
     }
 
-    private static boolean usesVolumeOf(String node, Path claims) throws IOException {
-        for (var name : DataDirectoryLayout.children(claims)) {
-            var link = claims.resolve(name);
-            if (Files.isSymbolicLink(link)
-                    && Files.readSymbolicLink(link)
-                            .resolveSibling("")
-                            .endsWith(Path.of("nodes", node, "volumes"))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns the IDs of the containers that run and are not paused. */
-    Set<String> running() throws IOException {
+    Set<String> podUids() throws IOException {
         var uids = new HashSet<String>();
         for (var node : DataDirectoryLayout.children(layout.nodeDirectories())) {
             uids.addAll(pods(node));
         }
-        return new PodContainers(layout).running(uids);
+        return uids;
+    }
+
+    /** Returns the IDs of the containers that run and are not paused. */
+    Set<String> running() throws IOException {
+        return new PodContainers(layout).running(podUids());
     }
 
     /** Removes the containers, which would go on writing into the replaced directories. */
