@@ -11,6 +11,7 @@ import dev.kaptan.agent.volume.ShutdownSpecs;
 import dev.kaptan.client.workqueue.DelayScheduler;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.concurrent.Futures;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -25,7 +26,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -94,7 +94,7 @@ public record NodePodStopper(
 
     private void stopContainers(List<RunningPod> pods) {
         var timerThread = DelayScheduler.timerThread("stop-timers");
-        var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var threads = BlockingIoThreads.perTask("stop");
         try {
             var timers = DelayScheduler.over(timerThread);
             var hooks =
