@@ -136,13 +136,14 @@ final class ContainerStateGenerator {
     }
 
     /**
-     * Returns whether a container has ended together with its sandbox, as when its node stops, and
-     * will run again. That is no failure of its own.
+     * Returns whether a container has ended together with its sandbox while the node was stopped,
+     * and will run again. That is no failure of its own.
      */
     private boolean awaitsNewSandbox(PodContainer container, Container latest) {
         var view = input.view();
         var exit = ObservedPod.exit(latest);
         return exit != null
+                && exit.finishedAt().isBefore(input.firstSeen())
                 && view.observed().sandboxes().stream()
                         .anyMatch(each -> each.id().equals(latest.sandboxId()) && !each.running())
                 && (input.startsNow(container.name())

@@ -7,6 +7,7 @@ import dev.kaptan.agent.plan.PodSnapshot;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -17,17 +18,28 @@ import java.util.Map;
  * @param messages termination messages by container ID
  * @param hostIps the node's address in each IP family, the primary one first
  * @param runtimeName the scheme of container IDs
+ * @param firstSeen when this agent began to watch the Pod
  */
 public record PodStatusInput(
         PodSnapshot view,
         PodPlan plan,
         Map<String, String> messages,
         List<String> hostIps,
-        String runtimeName) {
+        String runtimeName,
+        Instant firstSeen) {
 
     public PodStatusInput {
-
         messages = Map.copyOf(messages);
+    }
+
+    /** Creates the input for a Pod that this agent has watched from its start. */
+    public PodStatusInput(
+            PodSnapshot view,
+            PodPlan plan,
+            Map<String, String> messages,
+            List<String> hostIps,
+            String runtimeName) {
+        this(view, plan, messages, hostIps, runtimeName, Instant.MIN);
     }
 
     PodPlan.@Nullable BackedOffContainer backedOff(String container) {

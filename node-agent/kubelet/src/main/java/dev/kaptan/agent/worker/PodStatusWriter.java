@@ -111,7 +111,8 @@ final class PodStatusWriter {
                                 input.plan(),
                                 input.messages(),
                                 input.hostIps(),
-                                input.runtimeName()));
+                                input.runtimeName(),
+                                input.firstSeen()));
         if (PodStatusGenerator.differs(pod.getStatus(), status)) {
             write(pod, status);
         }

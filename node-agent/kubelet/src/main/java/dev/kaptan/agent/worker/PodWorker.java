@@ -443,7 +443,8 @@ final class PodWorker {
                         plan,
                         workerState.messages(),
                         context.hostIps(),
-                        context.runtime().runtimeName());
+                        context.runtime().runtimeName(),
+                        firstSeen);
         var status = PodStatusGenerator.of(input);
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
             // Release the devices first: once the Pod is reported as terminated, other Pods may get

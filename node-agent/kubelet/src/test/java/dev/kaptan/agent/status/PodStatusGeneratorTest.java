@@ -37,7 +37,8 @@ class PodStatusGeneratorTest {
                         PodActionPlanner.plan(view),
                         Map.of(),
                         List.of("192.168.0.1"),
-                        "containerd"));
+                        "containerd",
+                        FakePodRuntime.NOW));
     }
 
     private static PodCondition condition(PodStatus status, String type) {
