@@ -11,6 +11,8 @@ import dev.kaptan.cli.command.save.SnapshotCommand;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.standalone.config.StoreTopology;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
@@ -18,6 +20,7 @@ import dev.kaptan.standalone.run.ExistingClusterCheck;
 import dev.kaptan.standalone.snapshot.BackupArchive;
 import dev.kaptan.standalone.snapshot.SnapshotWriter;
 import dev.kaptan.standalone.snapshot.StoreSnapshotRepository;
+import dev.kaptan.state.client.StoreBackup;
 import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.MemberDataDirectory;
@@ -46,6 +49,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Tests snapshots and backups on the data directory of a stopped cluster with one volume. */
@@ -191,6 +195,46 @@ class RecoveryCommandsTest {
         } finally {
             ExternalCommand.of("umount", disk).run(Duration.ofMinutes(1)).orThrow();
         }
+    }
+
+    @Test
+    void theEmptyStoreForAMigrationDisplacesNoVolume() throws IOException {
+        var empty = directory.resolve("empty.backup");
+        StoreBackup.take(new MvccStore(), empty);
+
+        assertThat(run(data, new RestoreCommand(), empty.toString(), "--force")).isZero();
+
+        assertThat(volume.resolve("rows")).hasContent("saved");
+    }
+
+    @Test
+    void aStoppedClusterOnEtcdNeitherSavesNorLoadsItsOldStore() throws IOException {
+        snapshot("save", "one");
+        var config = new ConfigFile(data);
+        config.write(config.read().with(Map.of(ClusterSetting.ETCD_SERVERS, "http://127.0.0.1:1")));
+        Files.writeString(volume.resolve("rows"), "later");
+
+        assertThat(run(data, new SnapshotCommand(), "save", "two")).isNotZero();
+        assertThat(run(data, new SnapshotCommand(), "load", "one")).isNotZero();
+        assertThat(volume.resolve("rows")).hasContent("later");
+    }
+
+    @Test
+    void aDirectoryWithVolumesStartsOnlyWhereTheyPointTo() throws Exception {
+        check.requireLocation();
+        var file = backUp();
+        var moved = Files.move(data, directory.resolve("moved"));
+        var there = new ExistingClusterCheck(new DataDirectoryLayout(moved));
+
+        assertThatThrownBy(there::requireLocation).hasMessageContaining("was moved from " + data);
+        Files.createSymbolicLink(data, moved);
+        there.requireLocation();
+        Files.delete(data);
+        Files.createDirectory(data);
+        assertThatThrownBy(there::requireLocation).hasMessageContaining("was copied from " + data);
+
+        assertThat(run(moved, new RestoreCommand(), file.toString(), "--force")).isZero();
+        there.requireLocation();
     }
 
     @Test

@@ -50,7 +50,16 @@ public final class ClusterSnapshots {
         return repository.delete(name);
     }
 
+    /** The built-in store of such a cluster is what a migration has left. */
+    private void requireBuiltInStore() throws IOException {
+        if (EtcdOptions.endpoints(new ConfigFile(cluster.directory()).read()) != null) {
+            throw new UserException(
+                    "this cluster uses an external etcd: save it with kaptan backup");
+        }
+    }
+
     public String save(String name, boolean withVolumes) throws IOException, InterruptedException {
+        requireBuiltInStore();
         return cluster.state().isStopped()
                 ? repository.save(name, null, withVolumes, System.err::println)
                 : request(withVolumes ? "save" : "save-objects", name);
@@ -64,6 +73,7 @@ public final class ClusterSnapshots {
      * @param discard whether to delete the state that the snapshot replaces
      */
     public String load(String name, boolean discard) throws IOException {
+        requireBuiltInStore();
         if (!cluster.state().isStopped()) {
             return request(discard ? "load-and-discard" : "load", name);
         }
@@ -90,10 +100,8 @@ public final class ClusterSnapshots {
             boolean withImages,
             boolean withVolumes)
             throws IOException, InterruptedException {
+        requireBuiltInStore();
         var directory = cluster.directory();
-        if (EtcdOptions.endpoints(new ConfigFile(directory).read()) != null) {
-            throw new UserException("this cluster uses an external etcd, which cannot be exported");
-        }
         var exporter =
                 new SnapshotExporter(
                         directory,

@@ -53,6 +53,7 @@ public record DataDirectoryLayout(Path directory) {
                     "joining-control-plane",
                     "kubeconfig",
                     "kubelet.conf",
+                    "location",
                     "lock",
                     ClusterMetadata.NAME,
                     "network.conf",
@@ -80,6 +81,11 @@ public record DataDirectoryLayout(Path directory) {
     /** Returns the file that records that the built-in store has started at least once. */
     public Path storeCreated() {
         return directory.resolve("store-created");
+    }
+
+    /** Returns the file with the path at which the cluster has run. */
+    public Path location() {
+        return directory.resolve("location");
     }
 
     /** Returns the file by which the API server recognizes the cluster's store. */

@@ -1,7 +1,6 @@
 package dev.kaptan.standalone.run;
 
 import dev.kaptan.cluster.component.StartupException;
-import dev.kaptan.helpers.UserException;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.HeapShrinker;
@@ -351,10 +350,7 @@ public final class ClusterProcess {
             request.succeed("");
             return null;
         }
-        if (options.etcd() != null) {
-            throw new UserException(
-                    "this cluster uses an external etcd: save it with etcdctl snapshot");
-        }
+
         if (request.action().startsWith("load")) {
             ControlPlaneConfig.requireSingleNode(options.dataDirectory(), "cannot load a snapshot");
             snapshots().verify(request.name());

@@ -77,6 +77,7 @@ public final class ClusterRunner implements AutoCloseable {
         if (EtcdOptions.endpoints(config) == null) {
             existing.requireStore();
         }
+        existing.requireLocation();
         existing.expectClusterInStore(flags.saved(), config);
         var layout = new DataDirectoryLayout(dataDirectory);
         layout.recordNodeNames(layout.nodeNamesAtStart(config.nodeNames()));

@@ -1,14 +1,18 @@
 package dev.kaptan.standalone.run;
 
 import dev.kaptan.api.engine.storage.identity.StoreIdentity;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
+import dev.kaptan.standalone.snapshot.volumes.VolumeData;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
 
 /**
@@ -51,6 +55,28 @@ public record ExistingClusterCheck(DataDirectoryLayout layout) {
                 && !Objects.equals(before, config.get(ClusterSetting.ETCD_SERVERS))) {
             StoreIdentity.ANY_CLUSTER.write(layout.storeId());
         }
+    }
+
+    /**
+     * Checks that the directory is where its PersistentVolumes and containers expect it, and
+     * records that place. A copy would write into the volumes of the original, and take over its
+     * containers.
+     */
+    public void requireLocation() throws IOException {
+        var here = layout.directory().toAbsolutePath().normalize();
+        if (Files.exists(layout.location())) {
+            var before = Path.of(FileLimit.SETTINGS.readString(layout.location()));
+            boolean copied = Files.exists(before);
+            if (copied && Files.isSameFile(before, here)) {
+                return;
+            }
+            if (VolumeData.count(here) > 0 || copied && !layout.podUids().isEmpty()) {
+                throw new UserException(
+                        "%s was %s from %s, which its volumes and Pods still use: start the cluster there, and bring it here with kaptan backup and kaptan restore"
+                                .formatted(here, copied ? "copied" : "moved", before));
+            }
+        }
+        DurableFiles.write(layout.location(), here.toString());
     }
 
     /** Checks that a built-in store that has existed is still there. */

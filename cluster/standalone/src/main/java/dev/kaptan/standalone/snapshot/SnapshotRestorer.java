@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
 /** Replaces a stopped cluster's store and volumes in one commit, for a load, restore or clone. */
@@ -86,6 +87,7 @@ public record SnapshotRestorer(Path dataDirectory) {
         var volumes = new VolumeData(dataDirectory);
         var staged = volumes.replacer();
         staged.finish();
+        var layout = new DataDirectoryLayout(dataDirectory);
         var previous = ReplacedState.of(dataDirectory);
         try (var objects = new StoredObjects(saved.store(), dataDirectory)) {
             var reconciler = prepare(saved, objects, savedVolumes, origin);
@@ -104,13 +106,18 @@ public record SnapshotRestorer(Path dataDirectory) {
             }
             var parents = savedVolumes == null ? List.<String>of() : volumes.stage(savedVolumes);
             names.addAll(parents);
-            var displaced =
-                    savedVolumes == null
-                            ? reconciler.unowned(objects)
-                            : DisplacedVolumes.all(dataDirectory, parents);
-            new OutdatedPods(new DataDirectoryLayout(dataDirectory)).mark();
+            var displaced = new DisplacedVolumes(new TreeMap<>());
+            // An empty store waits for a migration, whose Pods and volumes are here.
+            if (savedVolumes != null || !objects.under("").isEmpty()) {
+                displaced =
+                        savedVolumes == null
+                                ? reconciler.unowned(objects)
+                                : DisplacedVolumes.all(dataDirectory, parents);
+                new OutdatedPods(layout).mark();
+            }
             forgetOtherStore(objects);
             var replaced = previous.replace(staged, names, displaced, savedVolumes != null);
+            Files.deleteIfExists(layout.location()); // its volumes have the paths of this one
             return new Result(
                     state,
                     savedVolumes == null ? 0 : VolumeData.count(savedVolumes),
