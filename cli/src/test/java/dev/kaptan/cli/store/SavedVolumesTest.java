@@ -205,8 +205,8 @@ class SavedVolumesTest {
     @ValueSource(strings = {"--without-volumes=false", "--without-volumes"})
     @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "needs root")
     void theEmptyDirOfANewerPodReturnsWhenALoadIsUndone(String flag) throws Exception {
-put("namespaces/default", "{}");
-backUp();
+        put("namespaces/default", "{}");
+        backUp();
         assertThat(run(original, new SnapshotCommand(), "save", "early", flag)).isZero();
         put("pods/default/a", "{'metadata':{'uid':'%s'}}".formatted(UID));
         FileTrees.delete(original.resolve("state"));

@@ -24,7 +24,7 @@ class ComponentKeyDistributorTest {
     @TempDir static Path directory;
 
     @BeforeAll
-    static void share() throws IOException {
+    static void share() throws Exception {
         var command = new PkiCommand();
         command.out = directory.resolve("pki");
         command.keys = directory.resolve("keys");

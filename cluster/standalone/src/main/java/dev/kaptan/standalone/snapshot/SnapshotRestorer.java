@@ -117,7 +117,10 @@ public record SnapshotRestorer(Path dataDirectory) {
             }
             forgetOtherStore(objects);
             var replaced = previous.replace(staged, names, displaced, savedVolumes != null);
-            Files.deleteIfExists(layout.location()); // its volumes have the paths of this one
+            if (origin != null) {
+                // The volumes now have the paths of this directory.
+                Files.deleteIfExists(layout.location());
+            }
             return new Result(
                     state,
                     savedVolumes == null ? 0 : VolumeData.count(savedVolumes),
