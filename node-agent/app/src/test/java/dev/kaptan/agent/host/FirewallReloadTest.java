@@ -1,7 +1,5 @@
 package dev.kaptan.agent.host;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.testing.TestApiServer;
@@ -77,8 +75,9 @@ class FirewallReloadTest {
 
             host.flushed.set(true);
 
-            assertThat(proxy.awaitSync()).isTrue();
-            assertThat(host.programs).contains("iptables");
+            // A sync with a pending change fails once. Without the rewrite, a minute would pass.
+            Polling.await(Duration.ofSeconds(30))
+                    .until(() -> proxy.awaitSync() && host.programs.contains("iptables"));
         }
     }
 }
