@@ -171,7 +171,7 @@ class SeparateNodesIT {
             host.kaptan("restart", "--apiserver-advertise-address=" + host.address());
             onHost(host, "127.0.0.2:8080", "web-2");
             inPod(host, "web-2", get("web:8080"), "web-2");
-            anUpgradeLeavesTheNodesOnTheHostsNetwork(host);
+
             host.kaptan("restart", "--apiserver-advertise-address=none");
             host.apply(pods(1));
             hasTwoStacks(host);
@@ -190,22 +190,6 @@ class SeparateNodesIT {
                     "nc -w 2 kubernetes.default 443 </dev/null && echo reached",
                     "reached");
         }
-    }
-
-    /** Without the option, the running cluster is one that a version before ADR 103 has started. */
-    private static void anUpgradeLeavesTheNodesOnTheHostsNetwork(SimulatedHost host)
-            throws IOException {
-        var config = host.dataDirectory().resolve("config.yaml");
-        var advertised = Files.readString(config);
-        Files.writeString(config, advertised.replaceAll("(?m)^apiserver-advertise-address.*$", ""));
-        var before = host.plainKubectl("get", "pod/web-2", "-o=jsonpath={..containerID}").orThrow();
-
-        assertThat(host.kaptan("restart")).contains("keep sharing the host's network");
-
-        onHost(host, "127.0.0.2:8080", "web-2");
-        assertThat(host.plainKubectl("get", "pod/web-2", "-o=jsonpath={..containerID}").orThrow())
-                .isEqualTo(before);
-        Files.writeString(config, advertised);
     }
 
     /** Like systemd-resolved, it listens on the host's loopback. */

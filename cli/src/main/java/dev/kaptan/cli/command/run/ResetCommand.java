@@ -4,8 +4,6 @@ import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.admin.ClusterRemover;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,12 +31,9 @@ public final class ResetCommand implements Callable<Integer> {
                             + " container, are permanently gone")
     private boolean force;
 
-    @Option(names = "--engine", hidden = true)
-    private @Nullable String engine;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ClusterRemover.remove(selector.cluster(), force, engine);
+        ClusterRemover.remove(selector.cluster(), force);
         return 0;
     }
 }

@@ -76,9 +76,8 @@ public sealed interface ClusterPlace permits HostPlace, ContainerPlace {
      * Removes the containers and the network of a stopped cluster, but not its data directory.
      *
      * @param force whether to go on if an engine is gone
-     * @param engine overrides the engine that the cluster has recorded
      */
-    void remove(boolean force, @Nullable String engine) throws IOException, InterruptedException;
+    void remove(boolean force) throws IOException, InterruptedException;
 
     /** Returns one word, such as {@code running}. */
     String describeState() throws IOException, InterruptedException;

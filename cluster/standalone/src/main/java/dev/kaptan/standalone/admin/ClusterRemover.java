@@ -13,8 +13,6 @@ import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.ClusterStopper;
 import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
@@ -25,8 +23,8 @@ public final class ClusterRemover {
 
     private ClusterRemover() {}
 
-    /** See {@link ClusterPlace#remove} for the options. */
-    public static void remove(ClusterHandle cluster, boolean force, @Nullable String engine)
+    /** See {@link ClusterPlace#remove} for {@code force}. */
+    public static void remove(ClusterHandle cluster, boolean force)
             throws IOException, InterruptedException {
         new CacheTrainer(cluster.installation()).stopBackground();
         var dataDirectory = cluster.directory();
@@ -42,7 +40,7 @@ public final class ClusterRemover {
             return;
         }
         try (var held = DataDirectory.open(dataDirectory)) {
-            ClusterPlace.of(cluster).remove(force, engine);
+            ClusterPlace.of(cluster).remove(force);
             removeFromUserKubeconfig(cluster);
             BackupArchive.discardAbandoned(dataDirectory);
             SafeTreeRemover.remove(dataDirectory, "snapshots"); // their volumes may be very deep

@@ -6,8 +6,6 @@ import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.platform.StopSignal;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
@@ -99,8 +97,7 @@ record ContainerPlace(ClusterHandle cluster, String engine) implements ClusterPl
     }
 
     @Override
-    public void remove(boolean force, @Nullable String unused)
-            throws IOException, InterruptedException {
+    public void remove(boolean force) throws IOException, InterruptedException {
         try (var container = open()) {
             try {
                 container.remove();

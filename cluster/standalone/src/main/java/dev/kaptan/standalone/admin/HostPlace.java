@@ -35,8 +35,6 @@ import dev.kaptan.standalone.supervisor.install.CacheTrainer;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -307,10 +305,9 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
     }
 
     @Override
-    public void remove(boolean force, @Nullable String engine)
-            throws IOException, InterruptedException {
+    public void remove(boolean force) throws IOException, InterruptedException {
         var dataDirectory = cluster.directory();
-        var chosen = EngineSelector.forRemoval(dataDirectory, engine);
+        var chosen = EngineSelector.forRemoval(dataDirectory, null);
         var nodes = StoppedNodeCleaner.allIn(dataDirectory);
         if (chosen instanceof NodeEngine.Docker) { // an embedded engine is removed as a whole
             StoppedNodeCleaner.removeFrom(chosen, nodes);

@@ -7,13 +7,9 @@ import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.NodeNetwork;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.datadir.ClusterSetting;
-import dev.kaptan.standalone.datadir.ConfigFile;
-import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.engine.StoppedNodeCleaner;
-import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import java.io.IOException;
 import java.util.List;
@@ -32,13 +28,7 @@ final class NodeNetworkConfigurer {
             return;
         }
         var data = options.dataDirectory();
-        if (options.allowsSeparateNodes() && engine.mayBeRunning() && isUnchanged(options)) {
-            new StartupProgressReporter(data)
-                    .report(
-                            "The nodes keep sharing the host's network, so that their Pods keep"
-                                    + " running: kaptan down and up give each its own");
-            return;
-        }
+
         if (engine.mayBeRunning()) {
             StoppedNodeCleaner.stopPods(
                     engine,
@@ -73,16 +63,6 @@ final class NodeNetworkConfigurer {
             }
         }
         options.nodeNetwork().remove();
-    }
-
-    /**
-     * Returns whether the previous start also had several nodes and no advertise address. If they
-     * shared a network stack, an earlier version started them, and an upgrade must stop no Pod.
-     */
-    private static boolean isUnchanged(ClusterOptions options) throws IOException {
-        var data = options.dataDirectory();
-        return new DataDirectoryLayout(data).nodes() > 1
-                && !new ConfigFile(data).read().isSet(ClusterSetting.APISERVER_ADVERTISE_ADDRESS);
     }
 
     /** Runs once missing network tools have been downloaded. */

@@ -38,22 +38,19 @@ public record SupervisorClient(DataDirectoryLayout layout) {
                         Boolean.parseBoolean(fields.getFirst()),
                         new RestartHistory(
                                 Integer.parseInt(fields.get(1)), fields.get(2), fields.get(3)),
-                        // An earlier version does not send it.
-                        fields.size() > 4 && Boolean.parseBoolean(fields.get(4)));
+                        Boolean.parseBoolean(fields.get(4)));
     }
 
     /** Waits for the cluster to be ready. Returns null if the supervisor exits first. */
     public @Nullable Ready awaitReady(Consumer<String> progress) {
         var fields = call(progress, "await");
-        if (fields == null) {
-            return null;
-        }
-        boolean hasError = fields.size() > 3; // an earlier version does not send it
-        return new Ready(
-                fields.getFirst(),
-                Boolean.parseBoolean(fields.get(1)),
-                hasError ? fields.get(2) : "",
-                hasError && Boolean.parseBoolean(fields.get(3)));
+        return fields == null
+                ? null
+                : new Ready(
+                        fields.getFirst(),
+                        Boolean.parseBoolean(fields.get(1)),
+                        fields.get(2),
+                        Boolean.parseBoolean(fields.get(3)));
     }
 
     /** Requests a stop and does not wait for it. Returns false if no supervisor responds. */

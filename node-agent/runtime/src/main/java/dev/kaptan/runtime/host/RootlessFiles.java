@@ -40,9 +40,7 @@ public final class RootlessFiles {
 
     /** Links to the entries of the host's {@code /run} that are new or have been replaced. */
     public static void syncRunDirectory() throws IOException {
-        if (!Files.isDirectory(HOST_RUN)) {
-            return; // an earlier version has created the namespace
-        }
+
         try (var entries = Files.newDirectoryStream(HOST_RUN)) {
             for (var entry : entries) {
                 var name = entry.getFileName().toString();

@@ -100,8 +100,7 @@ record MemberList(List<KnownMember> known) {
                     new ReportedMember(
                             RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
         }
-        // Older versions omit the last flag (whether a quorum confirmed the list); assume true.
-        return new ReportedMembers(List.copyOf(reportedMember), !in.hasMore() || in.flag());
+        return new ReportedMembers(List.copyOf(reportedMember), in.flag());
     }
 
     /**

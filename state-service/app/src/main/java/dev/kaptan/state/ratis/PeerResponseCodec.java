@@ -30,11 +30,8 @@ final class PeerResponseCodec {
                     when log.reason() == ReplicatedLogException.Reason.NO_LEADER ->
                     out.tag(NOT_LEADING);
             case ReplicatedLogException log
-                    when log.reason() == ReplicatedLogException.Reason.NO_SPACE -> {
-                out.tag(NO_SPACE);
-                // Also send the error message, which older Kaptan versions expect.
-                out.text(String.valueOf(log.getMessage()));
-            }
+                    when log.reason() == ReplicatedLogException.Reason.NO_SPACE ->
+                    out.tag(NO_SPACE);
             case MembershipException membership -> {
                 out.tag(NOT_CHANGED);
                 out.tag(membership.reason().ordinal());
