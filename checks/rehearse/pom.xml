@@ -23,6 +23,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-observation</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

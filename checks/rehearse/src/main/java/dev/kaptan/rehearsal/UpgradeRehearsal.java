@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal;
 
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
@@ -19,7 +20,6 @@ import dev.kaptan.rehearsal.tool.VersionResolver;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public record UpgradeRehearsal(
             for (var path : setup) {
                 objects.addAll(ManifestDocuments.read(path, path.toString()));
             }
-            if (from == null || isBinary(from)) {
+            if (from == null || (Files.isRegularFile(from) && SnapshotFile.isArchive(from))) {
                 return new ClusterSetup(nodes, from, List.of(), objects, Set.of());
             }
             var exported = ManifestDocuments.read(from, from.toString());
@@ -91,16 +91,6 @@ public record UpgradeRehearsal(
                 throw new UserException(from + " has no objects");
             }
             return new ClusterSetup(nodes, null, exported, objects, Set.of());
-        }
-
-        private static boolean isBinary(Path file) throws IOException {
-            if (!Files.isRegularFile(file)) {
-                return false;
-            }
-            try (var in = Files.newInputStream(file)) {
-                return new String(in.readNBytes(512), StandardCharsets.ISO_8859_1).indexOf('\0')
-                        >= 0;
-            }
         }
     }
 

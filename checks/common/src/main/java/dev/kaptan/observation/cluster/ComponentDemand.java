@@ -2,7 +2,8 @@ package dev.kaptan.observation.cluster;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 
-import java.nio.charset.StandardCharsets;
+import tools.jackson.databind.JsonNode;
+
 import java.util.Set;
 
 /**
@@ -28,9 +29,11 @@ enum ComponentDemand {
         if (!custom && !PLAIN_DATA.contains(info.resource())) {
             return NOW;
         }
-        boolean owned =
-                new String(request.body().read(), StandardCharsets.ISO_8859_1)
-                        .contains("ownerReferences");
-        return owned || info.verb().startsWith("delete") ? EVENTUALLY : NONE;
+        return info.verb().startsWith("delete") ? EVENTUALLY : NONE;
+    }
+
+    /** Returns the demand of an object that has been stored, whatever form its request had. */
+    static ComponentDemand of(JsonNode stored) {
+        return stored.path("metadata").path("ownerReferences").isEmpty() ? NONE : EVENTUALLY;
     }
 }

@@ -2,7 +2,6 @@ package dev.kaptan.observation.cluster;
 
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedNodes;
-import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.server.InMemoryServerSettings;
 import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.engine.server.exchange.BackendForwarder;
@@ -113,8 +112,17 @@ public final class TestCluster implements AutoCloseable {
         clock = new AdvanceableClock(base);
         timeline = new Timeline(clock);
         backend = new InMemoryBackend(clock, settings, new Recording());
-        store = new RecordingStore(backend.store(), timeline);
-        gateway = new ClusterGateway(backend::server, store, timeline, this::prepareFor);
+        store =
+                new RecordingStore(
+                        backend.store(),
+                        timeline,
+                        object -> meet(() -> ComponentDemand.of(object.get())));
+        gateway =
+                new ClusterGateway(
+                        backend::server,
+                        store,
+                        timeline,
+                        request -> meet(() -> ComponentDemand.of(request)));
         try {
             cluster = builder.backend(backend).build();
         } catch (IllegalArgumentException e) {
@@ -177,12 +185,12 @@ public final class TestCluster implements AutoCloseable {
         startsOnDemand = true;
     }
 
-    private void prepareFor(ApiRequest request) {
+    private void meet(Supplier<ComponentDemand> demand) {
         var starting = components;
         if (!startsOnDemand || (starting != null && starting.isDone())) {
             return;
         }
-        switch (ComponentDemand.of(request)) {
+        switch (demand.get()) {
             case NONE -> {}
             case EVENTUALLY -> startComponents();
             case NOW -> startComponents().join();

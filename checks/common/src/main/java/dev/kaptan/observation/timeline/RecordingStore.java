@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,11 +23,17 @@ public final class RecordingStore extends ForwardingKeyValueStore {
             Pattern.compile("/registry/(events|leases|masterleases|ranges|ipaddresses)/.*");
 
     private final Timeline timeline;
+    private final Consumer<Supplier<ObjectNode>> listener;
     private final ThreadLocal<Author> currentAuthor = new ThreadLocal<>();
     private volatile boolean recording;
 
-    public RecordingStore(KeyValueStore store, Timeline timeline) {
+    /**
+     * @param listener gets each object that is about to be stored, which is parsed only if it asks
+     */
+    public RecordingStore(
+            KeyValueStore store, Timeline timeline, Consumer<Supplier<ObjectNode>> listener) {
         super(store);
+        this.listener = listener;
         this.timeline = timeline;
     }
 
@@ -53,7 +59,11 @@ public final class RecordingStore extends ForwardingKeyValueStore {
 
     private Stream<Entry> entries() {
         return list("/registry/", null, 0, 0).entries().stream()
-                .filter(entry -> entry.value().length > 0 && entry.value()[0] == '{');
+                .filter(entry -> isObject(entry.value()));
+    }
+
+    private static boolean isObject(byte[] value) {
+        return value.length > 0 && value[0] == '{';
     }
 
     /**
@@ -62,14 +72,15 @@ public final class RecordingStore extends ForwardingKeyValueStore {
     public void rewrite(String uid) {
         entries()
                 .filter(entry ->
-                        new String(entry.value(), StandardCharsets.ISO_8859_1).contains(uid))
-                .filter(entry ->
                         Json.text(Json.parseObject(entry.value()), "metadata", "uid").equals(uid))
                 .forEach(entry -> super.put(entry.key(), entry.value(), entry.modRevision()));
     }
 
     @Override
     public WriteOutcome put(String key, byte[] value, long expectedModRevision) {
+        if (isObject(value)) {
+            listener.accept(() -> Json.parseObject(value));
+        }
         return record(key, value, () -> super.put(key, value, expectedModRevision));
     }
 

@@ -28,15 +28,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Fetches charts and their dependencies with the user's Helm. It changes no chart of the user.
  * Thread-safe.
  */
 public final class Charts {
-
-    private static final int MAX_SEARCHED_BYTES = 4 << 20;
 
     private final Tools tools;
 
@@ -115,18 +112,9 @@ public final class Charts {
     }
 
     /** Returns the directory of an archive's chart. */
-    public Path unpack(Path archive) throws IOException, InterruptedException {
+    public Path unpack(Path archive) throws IOException {
         var directory = Files.createDirectory(tools.newPath("unpacked"));
-        tools.outputOf(
-                "cannot unpack " + archive.getFileName(),
-                List.of(
-                        "tar",
-                        "-xzf",
-                        archive.toString(),
-                        "-C",
-                        directory.toString(),
-                        "--strip-components=1"),
-                Map.of());
+        new ChartArchive(archive).unpackInto(directory);
         return directory;
     }
 
@@ -375,7 +363,7 @@ public final class Charts {
     private List<Manifest> crds(String label, Path chart) throws IOException, InterruptedException {
         if (Files.isDirectory(chart)
                 ? !Files.exists(chart.resolve("crds")) && !Files.exists(chart.resolve("charts"))
-                : !mayHaveCrds(chart)) {
+                : !new ChartArchive(chart).mayHaveCrds()) {
             return List.of();
         }
         var text =
@@ -396,15 +384,5 @@ public final class Charts {
                 .filter(each -> each.kind().equals(ObjectRef.CRD))
                 .map(each -> new Manifest(Transition.CRD_FOLDER, each.object()))
                 .toList();
-    }
-
-    /** The names in a tar file are plain text, so most archives need no run of Helm. */
-    private static boolean mayHaveCrds(Path archive) {
-        try (var in = new GZIPInputStream(Files.newInputStream(archive))) {
-            var text = new String(in.readNBytes(MAX_SEARCHED_BYTES), UTF_8);
-            return text.contains("crds/") || text.contains(".tgz") || in.read() >= 0;
-        } catch (IOException unreadable) {
-            return true;
-        }
     }
 }

@@ -1,14 +1,13 @@
 package dev.kaptan.standalone.join;
 
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.Sha256;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
@@ -39,11 +38,8 @@ public record CaCertHash(String text) {
      */
     public static CaCertHash of(String pem) {
         try {
-            var certificate = certificate(pem);
-            var digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(certificate.getPublicKey().getEncoded());
-            return new CaCertHash("sha256:" + HexFormat.of().formatHex(digest));
+            return new CaCertHash(
+                    "sha256:" + Sha256.hex(certificate(pem).getPublicKey().getEncoded()));
         } catch (GeneralSecurityException e) {
             throw new UserException("not a valid certificate", e);
         }

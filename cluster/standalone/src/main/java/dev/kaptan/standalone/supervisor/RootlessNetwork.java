@@ -1,11 +1,11 @@
 package dev.kaptan.standalone.supervisor;
 
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.helpers.net.SocketTable;
+import dev.kaptan.helpers.net.SocketTable.Listener;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.linux.NamespaceSockets;
 import dev.kaptan.linux.Rootless;
-import dev.kaptan.linux.SocketTable;
-import dev.kaptan.linux.SocketTable.Listener;
 import dev.kaptan.runtime.host.RootlessFiles;
 import dev.kaptan.service.http.ConnectionBudget;
 import dev.kaptan.standalone.platform.relay.HostPortImporter;

@@ -1,12 +1,14 @@
 package dev.kaptan.service.http;
 
+import dev.kaptan.helpers.net.SocketTable;
+
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ServerConnector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -18,6 +20,7 @@ final class DeadPeerReaper extends ConnectionReaper {
 
     private static final Logger log = LoggerFactory.getLogger(DeadPeerReaper.class);
 
+    private static final SocketTable SOCKETS = new SocketTable(Path.of("/proc/self/net"));
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
 
     /**
@@ -26,7 +29,7 @@ final class DeadPeerReaper extends ConnectionReaper {
      */
     private static final int MAX_RETRANSMISSIONS = 7;
 
-    /** The value of {@link ProcNetTcp#retransmittedSegments} at the last scan. */
+    /** The value of {@link SocketTable#retransmittedSegments} at the last scan. */
     private long lastRetransmitCount;
 
     DeadPeerReaper(ServerConnector connector) {
@@ -42,26 +45,19 @@ final class DeadPeerReaper extends ConnectionReaper {
         try {
             var endPoints = connector().getConnectedEndPoints();
             long before = lastRetransmitCount;
-            lastRetransmitCount = ProcNetTcp.retransmittedSegments();
+            lastRetransmitCount = SOCKETS.retransmittedSegments();
             if (!endPoints.isEmpty() && lastRetransmitCount != before) {
                 var gone =
-                        ProcNetTcp.unresponsivePeers(
-                                connector().getLocalPort(), MAX_RETRANSMISSIONS);
+                        SOCKETS.unresponsivePeers(connector().getLocalPort(), MAX_RETRANSMISSIONS);
                 if (!gone.isEmpty()) {
                     endPoints.stream()
-                            .filter(endPoint -> gone.contains(name(endPoint)))
+                            .filter(endPoint -> gone.contains(endPoint.getRemoteSocketAddress()))
                             .forEach(DeadPeerReaper::close);
                 }
             }
         } catch (IOException e) {
             log.debug("Failed to check for unresponsive clients", e);
         }
-    }
-
-    private static String name(EndPoint endPoint) {
-        return endPoint.getRemoteSocketAddress() instanceof InetSocketAddress remote
-                ? ProcNetTcp.formatEndpoint(remote)
-                : "";
     }
 
     private static void close(EndPoint endPoint) {

@@ -2,7 +2,7 @@ package dev.kaptan.network.proxy;
 
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
-import dev.kaptan.linux.SocketTable;
+import dev.kaptan.helpers.net.SocketTable;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package dev.kaptan.network.proxy;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
-import dev.kaptan.linux.SocketTable;
+import dev.kaptan.helpers.net.SocketTable;
 
 import org.jspecify.annotations.Nullable;
 

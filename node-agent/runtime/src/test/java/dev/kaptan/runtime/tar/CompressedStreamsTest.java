@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.airlift.compress.zstd.ZstdOutputStream;
 
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -72,9 +74,20 @@ class CompressedStreamsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a", "BZh9 is the name of a file"})
+    @ValueSource(strings = {"", "a", "x^ starts as a zlib stream does"})
     void passesOtherDataThrough(String text) throws IOException {
         assertThat(decompress(text.getBytes(UTF_8))).asString(UTF_8).isEqualTo(text);
+    }
+
+    @Test
+    void passesATarArchiveThroughWhoseFirstNameLooksLikeASignature() throws IOException {
+        var archive = new ByteArrayOutputStream();
+        try (var out = new TarArchiveOutputStream(archive)) {
+            out.putArchiveEntry(new TarArchiveEntry("BZh91AY&SY"));
+            out.closeArchiveEntry();
+        }
+
+        assertThat(decompress(archive.toByteArray())).isEqualTo(archive.toByteArray());
     }
 
     /** pzstd writes one before each frame, and zstd:chunked its table of contents at the end. */

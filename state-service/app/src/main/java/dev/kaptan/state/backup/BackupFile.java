@@ -1,5 +1,6 @@
 package dev.kaptan.state.backup;
 
+import dev.kaptan.service.Sha256;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.SnapshotReader;
 import dev.kaptan.state.mvcc.StoreSnapshot;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -89,7 +89,7 @@ public record BackupFile(Path path) {
      * Writes a snapshot in the backup format. The caller buffers, flushes and closes the stream.
      */
     public static void write(StoreSnapshot snapshot, OutputStream target) throws IOException {
-        var digest = sha256();
+        var digest = Sha256.digest();
         var counted = new ByteCountingOutputStream(new DigestOutputStream(target, digest));
         snapshot.writeTo(counted);
         counted.write(new byte[Math.floorMod(-counted.count(), BLOCK_BYTES)]);
@@ -138,7 +138,7 @@ public record BackupFile(Path path) {
         if (content <= 0) {
             throw new IOException(path + " is too short for a backup");
         }
-        var digest = sha256();
+        var digest = Sha256.digest();
         byte[] expected;
         try (var in = open()) {
             var buffer = new byte[BUFFER];
@@ -162,13 +162,5 @@ public record BackupFile(Path path) {
 
     private InputStream open() throws IOException {
         return new BufferedInputStream(Files.newInputStream(path), BUFFER);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -2,7 +2,6 @@ package dev.kaptan.standalone.admin.container;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.FileLimit;
@@ -300,24 +299,8 @@ public final class ContainerCluster implements AutoCloseable {
         var command = new ArrayList<>(List.of("kaptan", arguments.getFirst(), "--name=" + name));
         command.addAll(arguments.subList(1, arguments.size()));
         var hostCommand = NodeContainerEnvironment.HOST_COMMAND + "=" + cluster.command("%s");
-        return container.run(command, List.of(hostCommand), this::print);
-    }
-
-    private void print(byte[] bytes, LogSink.LogStream stream) throws IOException {
-        // ISO 8859-1 keeps a character intact that is split between two chunks.
-        var text = new String(bytes, StandardCharsets.ISO_8859_1);
-        for (var path : hostPaths.entrySet()) {
-            text =
-                    text.replace(
-                            path.getKey(),
-                            new String(
-                                    path.getValue().getBytes(StandardCharsets.UTF_8),
-                                    StandardCharsets.ISO_8859_1));
-        }
-        var out = stream == LogSink.LogStream.STDOUT ? System.out : System.err;
-        out.write(text.getBytes(StandardCharsets.ISO_8859_1));
-        if (out.checkError()) {
-            throw new IOException("the output is closed");
+        try (var output = new HostPathPrinter(hostPaths, System.out, System.err)) {
+            return container.run(command, List.of(hostCommand), output);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.platform.relay;
 
+import dev.kaptan.helpers.net.SocketTable.Listener;
 import dev.kaptan.linux.Rootless;
-import dev.kaptan.linux.SocketTable.Listener;
 
 import org.jspecify.annotations.Nullable;
 

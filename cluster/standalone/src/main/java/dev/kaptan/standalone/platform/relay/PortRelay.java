@@ -2,9 +2,9 @@ package dev.kaptan.standalone.platform.relay;
 
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.helpers.net.SocketTable;
 import dev.kaptan.linux.NamespaceSockets;
 import dev.kaptan.linux.NodeNamespace.SocketOpener;
-import dev.kaptan.linux.SocketTable;
 import dev.kaptan.service.http.ConnectionBudget;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.kaptan.standalone.platform.rootless;
 
+import dev.kaptan.helpers.net.SocketTable;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.Rootless.HostFact;
-import dev.kaptan.linux.SocketTable;
 import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 

@@ -2,8 +2,8 @@ package dev.kaptan.standalone.platform.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.SocketTable.Listener;
 import dev.kaptan.linux.Rootless;
-import dev.kaptan.linux.SocketTable.Listener;
 import dev.kaptan.standalone.platform.relay.HostPortImporter.Import;
 
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.helpers.net.SocketTable;
 import dev.kaptan.linux.NamespaceSockets;
-import dev.kaptan.linux.SocketTable;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.http.ConnectionBudget;
 import dev.kaptan.testing.FreePort;

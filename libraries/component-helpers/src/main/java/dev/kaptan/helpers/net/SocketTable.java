@@ -1,4 +1,4 @@
-package dev.kaptan.linux;
+package dev.kaptan.helpers.net;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,12 +29,16 @@ public record SocketTable(Path directory) {
 
     private static final Pattern SPACES = Pattern.compile(" +");
     private static final int LOCAL_ADDRESS = 1;
+    private static final int REMOTE_ADDRESS = 2;
     private static final int STATE = 3;
+    private static final int TIMER = 5;
+    private static final int RETRANSMISSIONS = 6;
     private static final int UID = 7;
     private static final int INODE = 9;
 
     private static final String TCP_LISTENS = "0A";
     private static final String UDP_UNCONNECTED = "07";
+    private static final String RETRANSMIT_TIMER = "01:";
 
     /**
      * A server's socket.
@@ -53,11 +57,17 @@ public record SocketTable(Path directory) {
         var found = new HashSet<Listener>();
         // The kernel lists listening TCP sockets first, so stop at the first other one.
         for (var local :
-                read("tcp", rows -> rows.takeWhile(row -> row[STATE].equals(TCP_LISTENS)))) {
+                read(
+                        "tcp",
+                        LOCAL_ADDRESS,
+                        rows -> rows.takeWhile(row -> row[STATE].equals(TCP_LISTENS)))) {
             found.add(new Listener("tcp", local.getAddress(), local.getPort()));
         }
         for (var local :
-                read("udp", rows -> rows.filter(row -> row[STATE].equals(UDP_UNCONNECTED)))) {
+                read(
+                        "udp",
+                        LOCAL_ADDRESS,
+                        rows -> rows.filter(row -> row[STATE].equals(UDP_UNCONNECTED)))) {
             if (local.getPort() < FIRST_EPHEMERAL_PORT) {
                 found.add(new Listener("udp", local.getAddress(), local.getPort()));
             }
@@ -76,20 +86,50 @@ public record SocketTable(Path directory) {
                 rows ->
                         rows.filter(row ->
                                 row[UID].equals(Integer.toString(uid)) && !row[INODE].equals("0"));
-        var found = read("tcp", own);
-        found.addAll(read("udp", own));
+        var found = read("tcp", LOCAL_ADDRESS, own);
+        found.addAll(read("udp", LOCAL_ADDRESS, own));
         return found;
     }
 
-    /** Returns the local addresses of the selected rows of both IP families. */
-    private Set<InetSocketAddress> read(String protocol, UnaryOperator<Stream<String[]>> selection)
+    /** Returns the clients of a TCP port that have ignored at least so many retransmissions. */
+    public Set<InetSocketAddress> unresponsivePeers(int localPort, int retransmissions)
+            throws IOException {
+        return read(
+                "tcp",
+                REMOTE_ADDRESS,
+                rows ->
+                        rows.filter(row ->
+                                row[TIMER].startsWith(RETRANSMIT_TIMER)
+                                        && Integer.parseInt(row[RETRANSMISSIONS], 16)
+                                                >= retransmissions
+                                        && socketAddress(row[LOCAL_ADDRESS]).getPort()
+                                                == localPort));
+    }
+
+    /** Returns the number of TCP segments retransmitted so far; 0 on other systems than Linux. */
+    public long retransmittedSegments() throws IOException {
+        try (var lines = Files.lines(directory.resolve("snmp"))) {
+            // One line has the names of the counters, and the next has their values.
+            var tcp =
+                    lines.filter(line -> line.startsWith("Tcp: "))
+                            .map(line -> List.of(SPACES.split(line)))
+                            .toList();
+            return Long.parseLong(tcp.getLast().get(tcp.getFirst().indexOf("RetransSegs")));
+        } catch (NoSuchFileException notLinux) {
+            return 0;
+        }
+    }
+
+    /** Returns the addresses in a column of the selected rows of both IP families. */
+    private Set<InetSocketAddress> read(
+            String protocol, int column, UnaryOperator<Stream<String[]>> selection)
             throws IOException {
         var found = new HashSet<InetSocketAddress>();
         for (var table : List.of(protocol, protocol + "6")) {
             try (var lines = Files.lines(directory.resolve(table))) {
                 selection
                         .apply(lines.skip(1).map(line -> SPACES.split(line.strip(), INODE + 2)))
-                        .forEach(row -> found.add(socketAddress(row[LOCAL_ADDRESS])));
+                        .forEach(row -> found.add(socketAddress(row[column])));
             } catch (NoSuchFileException noIpv6) {
                 // The other family remains.
             } catch (UncheckedIOException e) {
