@@ -164,7 +164,7 @@ class DocumentsTest {
                                 "CHANGELOG.md",
                                 "CONTRIBUTING.md",
                                 "SECURITY.md",
-                                "findings/README.md",
+                                "testing/reproductions/README.md",
                                 "testing/README.md",
                                 "libraries/api-model/README.md",
                                 "libraries/plugin-api/README.md",

@@ -7,7 +7,7 @@
 #
 # needs: a JDK 25, Maven, Python 3.10 or newer with venv
 set -euo pipefail
-JAVA_HOME=$("$(dirname "$0")/../tools/find-jdk")
+JAVA_HOME=$("$(dirname "$0")/../../tools/find-jdk")
 export JAVA_HOME PATH=$JAVA_HOME/bin:$PATH
 jetty=12.1.14 urllib3=2.8.0
 

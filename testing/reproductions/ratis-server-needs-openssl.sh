@@ -6,7 +6,7 @@
 #
 # needs: a JDK 25, Maven
 set -euo pipefail
-JAVA_HOME=$("$(dirname "$0")/../tools/find-jdk")
+JAVA_HOME=$("$(dirname "$0")/../../tools/find-jdk")
 export JAVA_HOME PATH=$JAVA_HOME/bin:$PATH
 version=3.3.0
 
