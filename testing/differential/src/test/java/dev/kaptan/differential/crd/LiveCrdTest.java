@@ -13,12 +13,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -59,11 +57,7 @@ class LiveCrdTest {
         var own =
                 CrdSuite.all().stream()
                         .map(suite -> DynamicTest.dynamicTest(suite.name(), () -> compare(suite)));
-        if (!Files.exists(RealCrds.FILE)) {
-            LoggerFactory.getLogger(LiveCrdTest.class)
-                    .warn("Real CRDs are not compared, because {} does not exist", RealCrds.FILE);
-            return own;
-        }
+
         return Stream.concat(
                 own, Stream.of(DynamicTest.dynamicTest("crd real", () -> compare(new RealCrds()))));
     }

@@ -19,15 +19,12 @@ import java.util.stream.Stream;
 
 /**
  * Installs the CRDs of real projects, and compares how they read back and the estimated cost of
- * each of their rules. The CRDs are not in this repository.
+ * each of their rules.
  */
 final class RealCrds implements CrdSuite {
 
     /** One CRD on each line, compressed with xz. */
-    static final Path FILE =
-            Path.of(
-                    System.getProperty(
-                            "kaptan.real-crds", "../../../shared/reference/real-crds.jsonl.xz"));
+    private static final Path FILE = Path.of("real-crds/crds.jsonl.xz");
 
     private final List<JsonNode> crds;
 

@@ -11,35 +11,29 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.KubernetesRelease;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/**
- * Round-trips upstream's fixtures of Kubernetes 1.37, in which every field is set. They are the
- * files {@code testdata/HEAD} of k8s.io/api, and are not part of this repository: {@code
- * -Dkaptan.fixtures=DIR} names their directory. Without them the test is skipped.
- */
+/** Round-trips upstream's fixtures of Kubernetes 1.37, in which every field is set. */
 class ApiFixturesTest {
 
-    private static final Path FIXTURES =
-            Path.of(
-                    System.getProperty(
-                            "kaptan.fixtures", "../../../shared/reference/api-fixtures-1.37"));
+    @AutoClose private final FileSystem fixtures;
 
-    static boolean hasFixtures() {
-        return Files.isDirectory(FIXTURES);
+    ApiFixturesTest() throws IOException {
+        fixtures = FileSystems.newFileSystem(Path.of("src/test/resources/api-fixtures/1.37.zip"));
     }
 
     @TestFactory
-    @EnabledIf(value = "hasFixtures", disabledReason = "upstream's fixtures are not here")
     Stream<DynamicTest> everyFieldSurvivesJsonAndProtobuf() {
         return BuiltInKinds.kinds(KubernetesRelease.V1_37).all().stream()
                 .filter(kind -> Files.exists(file(kind, "json")))
@@ -48,8 +42,8 @@ class ApiFixturesTest {
                                 kind.apiVersion() + " " + kind.kind(), () -> check(kind)));
     }
 
-    private static Path file(Kind kind, String extension) {
-        return FIXTURES.resolve(
+    private Path file(Kind kind, String extension) {
+        return fixtures.getPath(
                 String.join(
                         ".",
                         kind.group().isEmpty() ? "core" : kind.group(),
@@ -58,7 +52,7 @@ class ApiFixturesTest {
                         extension));
     }
 
-    private static void check(Kind kind) throws IOException {
+    private void check(Kind kind) throws IOException {
         byte[] json = Files.readAllBytes(file(kind, "json"));
         JsonNode expected = UpstreamFixtures.normalizeForProtobuf(Json.parse(json));
         byte[] encoded =
