@@ -971,7 +971,7 @@
           </annotationProcessorPaths>
         </configuration>
         <executions>
-          <!-- No NullAway for tests, which pass nulls on purpose. -->
+          <!-- No Error Prone here: tools/lint runs it on the new tests. -->
           <execution>
             <id>default-testCompile</id>
             <configuration>

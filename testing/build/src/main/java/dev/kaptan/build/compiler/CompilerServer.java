@@ -55,16 +55,21 @@ public final class CompilerServer {
     private CompilerServer() {}
 
     /**
-     * Serves until the JVM that has started it exits, or it is idle.
+     * Serves until its owner exits, or it is idle.
      *
      * @param args a private directory. It gets the file {@code address}, with the port and the
-     *     secret, and is deleted at the end
+     *     secret, and is deleted at the end. Then the pid of the owner, which by default is the JVM
+     *     that has started this one
      */
     public static void main(String[] args) throws IOException {
         var address = Path.of(args[0], "address");
         Path.of(args[0]).toFile().deleteOnExit();
         address.toFile().deleteOnExit();
-        new CompilerServer().serve(address, nearestJvm(ProcessHandle.current()));
+        var owner =
+                args.length > 1
+                        ? ProcessHandle.of(Long.parseLong(args[1])).orElseThrow()
+                        : nearestJvm(ProcessHandle.current());
+        new CompilerServer().serve(address, owner);
     }
 
     private static ProcessHandle nearestJvm(ProcessHandle process) {
@@ -72,12 +77,12 @@ public final class CompilerServer {
         return parent.info().command().orElse("").endsWith("/java") ? parent : nearestJvm(parent);
     }
 
-    private void serve(Path address, ProcessHandle maven) throws IOException {
+    private void serve(Path address, ProcessHandle owner) throws IOException {
         try (var listener = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
             listener.setSoTimeout(POLL_MILLIS);
             Files.writeString(address, listener.getLocalPort() + " " + secret);
             long idleMillis = 0;
-            while (maven.isAlive() && idleMillis < IDLE_TIMEOUT.toMillis()) {
+            while (owner.isAlive() && idleMillis < IDLE_TIMEOUT.toMillis()) {
                 try {
                     var client = listener.accept();
                     idleMillis = 0;
