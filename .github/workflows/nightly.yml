@@ -4,15 +4,18 @@ on:
   schedule:
     - cron: '17 1 * * *'
   workflow_dispatch:
+  workflow_call:
+    inputs:
+      minutes: {type: number, required: true, description: The time for each group of shards}
 
 permissions:
   contents: read
 
 concurrency:
-  group: nightly
+  group: qualify-${{ github.ref }}
 
 jobs:
-  # A job may take six hours. The next one continues from the record, with the shards that have waited longest.
+  # A night is too short for all shards. The next job continues from the record, with the shards that have waited longest.
   qualify:
     strategy:
       fail-fast: false
@@ -20,7 +23,7 @@ jobs:
         group: [verify, integration, nightly, etcd, executable]
     # tools/install-test-tools needs Debian 12, which GitHub does not host.
     runs-on: [self-hosted, linux, debian-12]
-    timeout-minutes: 360
+    timeout-minutes: 1440
     env:
       RECORD: target/qualification.tsv
     steps:
@@ -36,7 +39,9 @@ jobs:
           key: qualify-${{ matrix.group }}-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: qualify-${{ matrix.group }}-
       - run: sudo -E env "PATH=$PATH" tools/install-test-tools
-      - run: sudo -E env "PATH=$PATH" tools/qualify --record="$RECORD" --minutes=320 '${{ matrix.group }}/*'
+      - name: Install what testing/vm needs
+        run: sudo apt-get install -y --no-install-recommends systemd kmod cpio nfs-kernel-server
+      - run: sudo -E env "PATH=$PATH" tools/qualify --record="$RECORD" --minutes=${{ inputs.minutes || 320 }} '${{ matrix.group }}/*'
       - if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .
       - if: always()

@@ -8,8 +8,22 @@ permissions:
   contents: read
 
 jobs:
-  # tools/release checks this too, but only after the executables are built.
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - name: The tag is the version of pom.xml
+        run: grep -xF "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
+
+  shards:
+    needs: version
+    uses: ./.github/workflows/nightly.yml
+    with: {minutes: 1380}
+
+  # tools/release checks the record too, but only after the executables are built.
   qualified:
+    needs: shards
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
@@ -18,9 +32,21 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: The tag is the version of pom.xml
-        run: grep -xF "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
+      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+        with:
+          pattern: qualify-*
+          path: target/shards
+      # The maintainer runs upstream's conformance suite, and puts its line into the tag. The checkout drops that message.
+      - name: Join the records
+        run: |
+          git fetch --force --depth=1 origin "$GITHUB_REF:$GITHUB_REF"
+          cat target/shards/*/qualification.tsv >target/qualification.tsv
+          git for-each-ref --format='%(contents)' "$GITHUB_REF" | grep '^upstream/conformance' >>target/qualification.tsv
       - run: tools/qualify --list
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: record
+          path: target/qualification.tsv
 
   # The executable needs the C library of its builder or a newer one, so these are the oldest runners.
   linux:
@@ -68,8 +94,13 @@ jobs:
           java-version: 25
       - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
         with:
+          pattern: '{linux,darwin}-*'
           path: target/executables
           merge-multiple: true
+      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+        with:
+          name: record
+          path: target
       # Helm reads Docker's credentials too.
       - name: Import the key and log in to the registry
         run: |

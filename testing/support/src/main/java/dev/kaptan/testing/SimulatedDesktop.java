@@ -23,7 +23,7 @@ public final class SimulatedDesktop implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final String PREPARED = System.getProperty("kaptan.it.desktop", "");
-    private static final Path ROOT =
+    static final Path ROOT =
             Stream.iterate(Path.of("").toAbsolutePath(), Path::getParent)
                     .filter(each -> Files.exists(each.resolve("docker-compose.yml")))
                     .findFirst()

@@ -32,9 +32,9 @@ public final class Qualification {
             The shard upstream/conformance does not run here: see --conformance.
 
               --list         Print the state of the shards, and run none
-              --record=FILE  The record (default: testing/qualification.tsv)
+              --record=FILE  The record (default: target/qualification.tsv)
               --minutes=N    Start no shard that may end after N minutes
-              --rotate=N     Run only number N, in a cycle, of those that last passed within --minutes
+              --rotate=N     Run only number N, in a cycle, of the selected shards, even if it has passed
               --conformance=FILE,...
                              Record the JUnit reports of upstream's conformance suite, which you have
                              run on a build of these sources. Give them in the order of their runs
@@ -112,7 +112,7 @@ public final class Qualification {
                         Integer.parseInt(
                                 options.getOrDefault(
                                         "--minutes", String.valueOf(Integer.MAX_VALUE))));
-        var shards = options.containsKey("--rotate") ? rotate(select(), budget) : select();
+        var shards = options.containsKey("--rotate") ? rotate(select()) : select();
         var sources = SourceHash.of(root, record.file());
         if (!options.containsKey("--list")) {
             runPending(shards, sources, budget);
@@ -150,20 +150,10 @@ public final class Qualification {
         return List.copyOf(selected);
     }
 
-    private List<Shard> rotate(List<Shard> shards, Duration budget) throws IOException {
-        var fitting = new ArrayList<Shard>();
-        for (var shard : shards) {
-            if (qualifies(record.history(shard)) && expectedTime(shard).compareTo(budget) < 0) {
-                fitting.add(shard);
-            }
-        }
-        if (fitting.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the record has no shard that has passed in that time");
-        }
+    private List<Shard> rotate(List<Shard> shards) {
         return List.of(
-                fitting.get(
-                        Integer.parseInt(options.getOrDefault("--rotate", "0")) % fitting.size()));
+                shards.get(
+                        Integer.parseInt(options.getOrDefault("--rotate", "0")) % shards.size()));
     }
 
     private Duration expectedTime(Shard shard) throws IOException {
@@ -195,7 +185,8 @@ public final class Qualification {
             var deadline = Instant.now().plus(budget);
             for (var shard : leastRecentFirst(shards)) {
                 if (!shard.equals(ConformanceRuns.SHARD)
-                        && !qualifies(record.history(shard, sources))
+                        && (options.containsKey("--rotate")
+                                || !qualifies(record.history(shard, sources)))
                         && Instant.now().plus(expectedTime(shard)).isBefore(deadline)) {
                     runShard(shard, sources);
                 }

@@ -19,14 +19,14 @@ import java.util.Optional;
  */
 record ShardRecord(Path file) {
 
-    static final String DEFAULT_FILE = "testing/qualification.tsv";
+    static final String DEFAULT_FILE = "target/qualification.tsv";
 
     enum Outcome {
         PASSED,
         /** It has passed, after a failure on the same sources. */
         FLAKY,
         FAILED,
-        /** A test was skipped, because the host lacks a tool. */
+        /** A test was skipped, so this host cannot qualify the shard. */
         INCOMPLETE;
 
         boolean qualifies() {

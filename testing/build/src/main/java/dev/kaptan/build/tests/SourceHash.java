@@ -23,13 +23,13 @@ record SourceHash(String code, String all) {
 
     private static final int BYTES = 8;
 
-    /** Leaves out the files that Git ignores, and records. */
+    /** Leaves out the files that Git ignores, and the record. */
     static SourceHash of(Path root, Path record) throws IOException, InterruptedException {
         var names =
                 new TreeSet<>(
                         SourceTree.gitFiles(
                                 root, "ls-files", "--cached", "--others", "--exclude-standard"));
-        names.remove(ShardRecord.DEFAULT_FILE);
+
         var code = sha256();
         var all = sha256();
         for (var name : names) {

@@ -30,12 +30,11 @@ public record TestReport(List<Result> results) {
     enum Status {
         PASSED,
         FAILED,
-        /** The host lacks a tool. */
-        SKIPPED,
         /**
-         * The test is for another kind of host: its condition's reason ends in "only" or "here".
+         * Nothing excuses it in CI or in a shard. A test for another kind of host starts that host,
+         * as {@code VmIT} does.
          */
-        NOT_APPLICABLE
+        SKIPPED
     }
 
     /**
@@ -123,17 +122,8 @@ public record TestReport(List<Result> results) {
         }
         var trace = outcome.get().getTextContent().strip();
         var reason = trace.isEmpty() ? outcome.get().getAttribute("message") : shorten(trace);
-        if (!outcome.get().getTagName().equals("skipped")) {
-            return new Result(type, name, Status.FAILED, reason);
-        }
-        // Only a failed assumption has a stack trace.
-        return new Result(
-                type,
-                name,
-                trace.isEmpty() && reason.matches(".* (only|here)")
-                        ? Status.NOT_APPLICABLE
-                        : Status.SKIPPED,
-                reason);
+        var status = outcome.get().getTagName().equals("skipped") ? Status.SKIPPED : Status.FAILED;
+        return new Result(type, name, status, reason);
     }
 
     static Stream<Element> children(Element parent, String tag) {
@@ -162,6 +152,6 @@ public record TestReport(List<Result> results) {
                 .formatted(
                         with(Status.PASSED).size(),
                         with(Status.FAILED).size(),
-                        with(Status.SKIPPED).size() + with(Status.NOT_APPLICABLE).size());
+                        with(Status.SKIPPED).size());
     }
 }

@@ -100,8 +100,11 @@ class QualificationTest {
         checkout.write("target/B", "kill $$\n");
         assertThatThrownBy(this::qualify).isInstanceOf(InterruptedException.class);
         checkout.run(
-                "printf 'verify/BTest\\tcut' >>testing/qualification.tsv; rm -r target m/target; cp"
-                        + " -R . ../second");
+"""
+printf 'verify/BTest\\tcut' >>target/qualification.tsv
+cp -R . ../second && cd ../second && rm -r target/* m/target
+cp ../first/target/qualification.tsv target
+""");
         checkout = new Checkout(directory.resolve("second"));
 
         assertThat(qualify("--list")).isEqualTo("3:");
@@ -135,11 +138,23 @@ class QualificationTest {
         assertThat(output.toString()).containsPattern("verify/ATest +FLAKY");
     }
 
-    @Test
-    void aSkippedTestDoesNotQualify() throws Exception {
-        checkout.write("target/A", "echo '<skipped/>'\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"needs etcd", "runs on cgroup v2 only", "is not here"})
+    void aSkippedTestDoesNotQualifyWhateverItsReason(String reason) throws Exception {
+        checkout.write("target/A", "echo '<skipped message=\"" + reason + "\"/>'\n");
+
         assertThat(qualify()).isEqualTo("3:ABC");
+        assertThat(output.toString()).containsPattern("verify/ATest +INCOMPLETE");
         assertThat(qualify()).isEqualTo("0:A");
+    }
+
+    @Test
+    void aShardThatRunsNoTestHasNotPassed() throws Exception {
+        checkout.write(
+                "target/A", "echo '<s/>' >m/target/surefire-reports/TEST-p.ATest.xml; exit 0\n");
+
+        assertThat(qualify("verify/ATest")).isEqualTo("3:A");
+        assertThat(output.toString()).containsPattern("verify/ATest +INCOMPLETE");
     }
 
     @Test
@@ -150,12 +165,19 @@ class QualificationTest {
     }
 
     @Test
-    void theRotationHasOnlyShardsThatAreKnownToFit() throws Exception {
+    void aTimeLimitAdmitsOnlyShardsThatAreKnownToFit() throws Exception {
         assertThat(qualify("--minutes=5")).isEqualTo("3:");
         assertThat(qualify("verify/[AC]*")).isEqualTo("0:AC");
         checkout.write("New.java", "");
-        assertThat(qualify("--minutes=5", "--rotate=1")).isEqualTo("0:C");
-        assertThat(qualify("--minutes=5", "--rotate=2")).isEqualTo("0:A");
+
+        assertThat(qualify("--minutes=5")).isEqualTo("3:AC");
+    }
+
+    @Test
+    void theRotationRunsAShardWithOrWithoutARecord() throws Exception {
+        assertThat(qualify("--rotate=1", "verify/[AC]*")).isEqualTo("0:C");
+        assertThat(qualify("--rotate=2", "verify/[AC]*")).isEqualTo("0:A");
+        assertThat(qualify("--rotate=3", "verify/[AC]*")).isEqualTo("0:C");
     }
 
     @Test

@@ -34,7 +34,7 @@ class TestReportTest {
                     <testcase><error>failed</error></testcase>                           | FAILED
                     <testcase                                                            | FAILED
                     <testcase><skipped message="needs etcd"/></testcase>                 | SKIPPED
-                    <testcase><skipped message="runs on x86-64 only"/></testcase>        | NOT_APPLICABLE
+                    <testcase><skipped message="runs on x86-64 only"/></testcase>        | SKIPPED
                     <testcase><skipped>Assumption: on Linux only</skipped></testcase>    | SKIPPED
                     ''                                                                   | SKIPPED
                     """)
