@@ -112,6 +112,10 @@
                         <Implementation-Version>${project.version}</Implementation-Version>
                       </manifestEntries>
                     </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                      <resource>dev/kaptan/cli/command/commit</resource>
+                      <file>${project.basedir}/../target/kaptan/commit</file>
+                    </transformer>
                   </transformers>
                   <filters>
                     <filter>

@@ -16,6 +16,7 @@
       <directory>../target/kaptan</directory>
       <outputDirectory/>
       <includes>
+        <include>commit</include>
         <include>image/jvm.options</include>
         <include>lib/*.jar</include>
         <include>postgresql/*.jar</include>

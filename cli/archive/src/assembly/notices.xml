@@ -2,7 +2,7 @@
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <files>
     <file>
-      <source>../../README.md</source>
+      <source>src/assembly/README.md</source>
     </file>
     <file>
       <source>../../CHANGELOG.md</source>

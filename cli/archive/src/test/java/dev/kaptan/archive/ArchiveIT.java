@@ -117,6 +117,18 @@ class ArchiveIT {
     }
 
     @Test
+    void theArchiveHasAReadmeOfItsOwnAndNamesTheCommitOfItsBuild() throws Exception {
+        unpack(NAME + ".tar.gz");
+        var javaHome = System.getProperty("java.home");
+        var built = Path.of("../target/kaptan/bin/kaptan").toAbsolutePath().toString();
+
+        assertThat(directory.resolve("my tools/" + NAME + "/README.md"))
+                .hasSameTextualContentAs(Path.of("src/assembly/README.md"));
+        assertThat(run(javaHome, script().toString(), "version"))
+                .isEqualTo(run(javaHome, "sh", built, "version"));
+    }
+
+    @Test
     void theZipHasTheSameFilesAsTheTar() throws Exception {
         var inTar =
                 run("", "tar", "-tzf", TARGET.resolve(NAME + ".tar.gz").toString())
