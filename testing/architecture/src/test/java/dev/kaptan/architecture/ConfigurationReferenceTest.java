@@ -3,7 +3,6 @@ package dev.kaptan.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.build.SourceTree;
-import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -30,11 +28,8 @@ class ConfigurationReferenceTest {
 
             ## Cluster options
 
-            `config.yaml` in the [data directory](../how-to/data-directory.md) has one key for each option of [`kaptan up`](cli.md#kaptan-up). An option on the command line overrides the saved value and replaces it.
+            `config.yaml` in the [data directory](../how-to/data-directory.md) has one key for each [cluster option](cli.md#cluster-options), without its `--`. An option on the command line replaces the saved value.
 
-            | Key | Default | Description |
-            |---|---|---|
-            %s
             ## Files
 
             The API server reads these optional files from the data directory. A new file needs a restart; changes apply within two seconds.
@@ -53,7 +48,7 @@ class ConfigurationReferenceTest {
             | Variable | Description |
             |---|---|
             | `KAPTAN_HEAP` | Heap limit, if `memory` is not set |
-            | `KAPTAN_PASSPHRASE` | Passphrase of the Secrets in an [export](../how-to/save-and-restore.md#start-clones-from-a-file) |
+            | `KAPTAN_PASSPHRASE` | Passphrase of a backup or an [export](../how-to/save-and-restore.md#start-clones-from-a-file) |
             | `KAPTAN_LOGGING_FORMAT` | Log format, if `logging-format` is not set |
             | `KAPTAN_NO_AOT` | If not empty, the [startup caches](../how-to/install.md#startup-caches) are not created |
             | `CI` | Unless empty, `0` or `false`, only `kaptan create-cache` creates them |
@@ -83,7 +78,7 @@ class ConfigurationReferenceTest {
 
     @Test
     void theReferenceMatchesTheCode() throws Exception {
-        var page = new StringBuilder(TEMPLATE.formatted(clusterOptions()));
+        var page = new StringBuilder(TEMPLATE);
         for (var section : sections()) {
             page.append('\n').append(section.markdown());
         }
@@ -114,15 +109,6 @@ class ConfigurationReferenceTest {
             }
         }
         assertThat(variables).isNotEmpty().filteredOn(name -> !TEMPLATE.contains(name)).isEmpty();
-    }
-
-    private static String clusterOptions() {
-        var rows = new StringBuilder();
-        for (var setting : ClusterSetting.values()) {
-            var defaultValue = Objects.toString(setting.defaultValue(), "");
-            rows.append(PropertiesSection.row(setting.key(), defaultValue, setting.description()));
-        }
-        return rows.toString();
     }
 
     private static List<PropertiesSection> sections() throws IOException, ClassNotFoundException {

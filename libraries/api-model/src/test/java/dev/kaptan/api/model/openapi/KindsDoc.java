@@ -2,6 +2,7 @@ package dev.kaptan.api.model.openapi;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,8 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Generates {@code docs/reference/kinds.md}, with one row per resource of upstream's stable
- * versions.
+ * Generates {@code docs/reference/kinds.md} for upstream's stable versions. The kinds of a version
+ * share a row if they do not differ.
  */
 final class KindsDoc {
 
@@ -41,7 +42,12 @@ final class KindsDoc {
         page.append("|---|---|---|---|\n");
         upstream.resources().keySet().stream()
                 .filter(name -> !name.substring(name.indexOf(" ")).contains("/"))
-                .forEach(name -> page.append(row(name)));
+                .collect(
+                        Collectors.groupingBy(
+                                this::row,
+                                LinkedHashMap::new,
+                                Collectors.mapping(this::kind, Collectors.joining(", "))))
+                .forEach((row, kinds) -> page.append(row.markdown(kinds)));
         page.append("\n## Reasons\n\n");
         for (int i = 0; i < apiList.reasons().size(); i++) {
             page.append(i + 1).append(". ").append(apiList.reasons().get(i)).append('\n');
@@ -49,12 +55,24 @@ final class KindsDoc {
         return page.toString();
     }
 
-    private String row(String name) {
+    private record Row(String version, String verbs, String subresources, String fields) {
+        String markdown(String kinds) {
+            return "| `%s` %s | %s | %s | %s |\n"
+                    .formatted(version, kinds, verbs, subresources, fields);
+        }
+    }
+
+    private Row row(String name) {
+        return new Row(
+                name.substring(0, name.indexOf(' ')),
+                operations(name, ALL),
+                subresources(name),
+                fields(upstream.resources().get(name).type()));
+    }
+
+    private String kind(String name) {
         var type = upstream.resources().get(name).type();
-        var kind = type.substring(type.lastIndexOf('.') + 1);
-        var version = name.substring(0, name.indexOf(' '));
-        return "| `%s` %s | %s | %s | %s |\n"
-                .formatted(version, kind, operations(name, ALL), subresources(name), fields(type));
+        return type.substring(type.lastIndexOf('.') + 1);
     }
 
     private String operations(String name, Set<String> usual) {
