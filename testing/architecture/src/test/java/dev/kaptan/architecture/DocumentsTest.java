@@ -32,6 +32,8 @@ class DocumentsTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern GENERATED =
             Pattern.compile("(?s)<!-- (?:benchmark|medians): [^\\n]+ -->(.*?)<!-- end -->");
+    private static final Pattern DECISION = Pattern.compile("\\bADR (\\d+)");
+    private static final Pattern DECISION_TITLE = Pattern.compile("^# (\\d+)\\. ");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
     @ParameterizedTest
@@ -125,7 +127,8 @@ class DocumentsTest {
         assertThat(GENERATED.matcher(readme).results())
                 .isNotEmpty()
                 .allSatisfy(medians ->
-                        assertThat(page.replaceAll(" \\[[\\d.]+]", "")).contains(medians.group(1)));
+                        assertThat(page.replaceAll(" \\[[\\d.]+]", ""))
+                                .containsSubsequence(medians.group(1).strip().lines().toList()));
     }
 
     @Test
@@ -141,20 +144,16 @@ class DocumentsTest {
     }
 
     @Test
-    void anAmendedDecisionNamesItsAmendment() throws IOException {
-        var amends = Pattern.compile("(?m)^Status:.*?Amends (.*?\\))(?:\\. |\\.?$)");
-        int checked = 0;
-        for (var decision : documents()) {
-            for (var list : find(amends, decision)) {
-                for (var link : LINK.matcher(list).results().toList()) {
-                    assertThat(decision.resolveSibling(link.group(1)))
-                            .content()
-                            .containsPattern("(?m)^Status:.*" + decision.getFileName());
-                    checked++;
-                }
-            }
-        }
-        assertThat(checked).isPositive();
+    void everyDecisionThatIsNamedByItsNumberExists() throws IOException {
+        var decisions =
+                documents().stream()
+                        .filter(page -> page.getParent().endsWith("adr"))
+                        .flatMap(page -> find(DECISION_TITLE, page).stream())
+                        .toList();
+
+        assertThat(Stream.concat(documents().stream(), SourceTree.javaFiles().stream()))
+                .allSatisfy(file ->
+                        assertThat(find(DECISION, file)).as(file.toString()).isSubsetOf(decisions));
     }
 
     private static List<Path> documents() throws IOException {

@@ -28,11 +28,11 @@ class PublishBenchmarksTest {
                 cat >testing/benchmarks/run <<'END'
                 echo "$*" >>testing/benchmarks/target/calls
                 [ "$1" != "${FAILING:-}" ] || exit 1
-                printf '%s\\n' command '' '| What | Target | Ratio |' '| --- | --- | --- |' "| $1 | met | 0.5 [0.4..0.6] |" '' '2 cores, load average 1'
+                printf '%s\\n' command '' '| What | Target | Ratio |' '| --- | --- | --- |' "| $1 | met | 0.5 [0.4..0.6] |" '| other | met | 2 |' '' '2 cores, load average 1'
                 END
                 chmod +x testing/benchmarks/run
                 printf '%s\\n' '<!-- host -->' old '<!-- end -->' '<!-- benchmark: a --etcd=$ETCD -->' old '<!-- end -->' text '<!-- benchmark: b -->' '<!-- end -->' >docs/reference/performance.md
-                printf '%s\\n' '<!-- medians: b -->' old '<!-- end -->' >README.md
+                printf '%s\\n' '<!-- medians: b # a|b -->' old '<!-- end -->' >README.md
                 echo target >.gitignore
                 git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a
                 """);
@@ -52,11 +52,12 @@ class PublishBenchmarksTest {
                         "`testing/benchmarks/run a --etcd=$ETCD`",
                         "| a | 0.5 [0.4..0.6] |",
                         "text",
-                        "| b | 0.5 [0.4..0.6] |")
+                        "| b | 0.5 [0.4..0.6] |",
+                        "| other | 2 |")
                 .doesNotContain("old", "Target");
         assertThat(checkout.root().resolve("README.md"))
                 .hasContent(
-                        "<!-- medians: b -->\n"
+                        "<!-- medians: b # a|b -->\n"
                                 + "| What | Ratio |\n"
                                 + "| --- | --- |\n"
                                 + "| b | 0.5 |\n"

@@ -2,6 +2,7 @@ package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
 
 import picocli.CommandLine.Command;
@@ -14,15 +15,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * Compares the README's commands in fresh clones of two commits. They use the default ports, and
- * the user's Maven repository.
+ * Times the README's commands in a fresh clone. They use the default ports, and the user's Maven
+ * repository.
  */
-@Command(
-        name = "checkout",
-        description = "The README's commands in a fresh clone, beside an earlier commit's")
+@Command(name = "checkout", description = "The README's commands in a fresh clone")
 public final class CheckoutBenchmark implements Benchmark {
 
     private static final String QUICK_START =
@@ -36,9 +34,6 @@ public final class CheckoutBenchmark implements Benchmark {
             sed -i '1a // moves each line' "$(git ls-files '*/TtlAfterFinishedController.java')"
             """;
 
-    @Option(names = "--commit", required = true, description = "The commit to compare HEAD with")
-    private String commit = "";
-
     @Option(names = "--rounds", description = "Of the status and the restart")
     private int rounds = 5;
 
@@ -47,22 +42,17 @@ public final class CheckoutBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws IOException, InterruptedException {
-        var own = measure("HEAD");
-        var other = measure(commit);
-        var report = BenchmarkReport.of("Seconds", "HEAD", commit, "Ratio");
-        own.forEach((row, seconds) ->
-                report.compare(
-                        row, seconds, Objects.requireNonNull(other.get(row)), each -> each, 2));
+        var report = BenchmarkReport.of("Measurement", "Seconds");
+        measure()
+                .forEach((row, seconds) ->
+                        report.row(row, MeasurementSample.of(seconds, each -> each).summary(2)));
         return report;
     }
 
-    private Map<String, List<Double>> measure(String revision)
-            throws IOException, InterruptedException {
+    private Map<String, List<Double>> measure() throws IOException, InterruptedException {
         var clone = new Clone(Files.createTempDirectory("kaptan-benchmark"), new LinkedHashMap<>());
         try {
             LocalCommandRunner.run("git", "clone", "-q", ".", clone.directory.toString());
-            LocalCommandRunner.run(
-                    "git", "-C", clone.directory.toString(), "checkout", "-q", revision);
             measure(clone);
             return clone.seconds;
         } finally {
