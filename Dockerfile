@@ -3,7 +3,7 @@
 #   docker build --target node -t kaptan-node:0.1.0 .    a whole cluster in one container
 #   docker build -t kaptan .                             one of the five services, which the container's command selects
 #
-# docker-compose.yml builds the second one with RUNTIME_IMAGE=node-base, so that its node agent can run Pods (ADR 96).
+# docker-compose.yml builds the second one with RUNTIME_IMAGE=node-base, so that its node agent can run Pods (ADR 136).
 # The kaptan command builds the first one through the Engine API, so this file uses no BuildKit syntax.
 # The native executable passes itself as bin/kaptan, and sets NATIVE. Its image has no Java.
 ARG BUILD_IMAGE=maven:3-eclipse-temurin-25

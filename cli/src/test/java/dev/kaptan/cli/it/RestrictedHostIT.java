@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Real Pods for an account without Docker, on hosts that deny it more and more (ADR 119). */
+/** Real Pods for an account without Docker, on hosts that deny it more and more (ADR 134). */
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.RestrictedHost#isSupported",

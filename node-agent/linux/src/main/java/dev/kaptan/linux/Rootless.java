@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What a process knows about the namespaces of a cluster that runs without root (ADR 119). In them,
+ * What a process knows about the namespaces of a cluster that runs without root (ADR 134). In them,
  * the user is root, and {@code /run} is private.
  */
 public final class Rootless {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * Pauses the containers of Pods. The CRI has no call for this, so it is no part of {@link
- * ContainerRuntime} (ADR 110).
+ * ContainerRuntime} (ADR 133).
  */
 public interface ContainerFreezer {
 

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Protects a plain HTTP port from other local users and from web pages. The credential is the first
- * segment of the path, because client-go sends no token without TLS (ADR 80).
+ * segment of the path, because client-go sends no token without TLS (ADR 59).
  */
 final class LoopbackGuard {
 

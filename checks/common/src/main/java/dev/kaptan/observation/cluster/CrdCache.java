@@ -29,7 +29,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Gives one cluster the CRDs that another cluster of the JVM has stored for the same manifests,
- * which saves about a second for each megabyte (ADR 123). Thread-safe.
+ * which saves about a second for each megabyte (ADR 129). Thread-safe.
  */
 final class CrdCache {
 

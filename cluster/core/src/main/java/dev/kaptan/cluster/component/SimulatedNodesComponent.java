@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Registers the Nodes {@code node-1} to {@code node-N}, and simulates their Pods (ADR 60). */
+/** Registers the Nodes {@code node-1} to {@code node-N}, and simulates their Pods (ADR 128). */
 public final class SimulatedNodesComponent implements Component {
 
     public static final String NAME = "kubelet";

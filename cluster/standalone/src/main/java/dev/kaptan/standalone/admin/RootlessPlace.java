@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * An ordinary user's cluster on Linux. If it needs the embedded engine, its commands run again in
- * its namespaces, where the user is root and owns the files of all Pods (ADR 119).
+ * its namespaces, where the user is root and owns the files of all Pods (ADR 134).
  */
 final class RootlessPlace extends HostPlace {
     private final RootlessHost host;

@@ -59,7 +59,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A node on the embedded engine, for one cluster in memory after the other (ADR 124). Its data
+ * A node on the embedded engine, for one cluster in memory after the other (ADR 129). Its data
  * directory keeps the images, the certificates and the address ranges. Thread-safe.
  */
 public final class EmbeddedNode implements RealNodes, AutoCloseable {

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 
 /**
  * The store and the volumes that a load or a restore replaces. The commit that replaces them turns
- * them into the snapshot {@code replaced-N}, by renames, and no later one deletes that (ADR 79).
+ * them into the snapshot {@code replaced-N}, by renames, and no later one deletes that (ADR 133).
  *
  * @param store null if no member's data is readable
  */

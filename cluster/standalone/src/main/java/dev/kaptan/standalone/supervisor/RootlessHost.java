@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a cluster without root has on its host, outside its namespaces (ADR 119). */
+/** What a cluster without root has on its host, outside its namespaces (ADR 134). */
 public record RootlessHost(DataDirectoryLayout layout) {
     Uplink uplink() {
         return new Uplink(

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Decides which classes the cluster takes from the test's class path. A plugin of the test and the
- * cluster must agree on the plugin API, and on the libraries in its signatures (ADR 117).
+ * cluster must agree on the plugin API, and on the libraries in its signatures (ADR 59).
  */
 public final class SharedLibraries {
 

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 
 /**
  * Copies a directory of a node as it is at one moment. The Pods that use it are paused only while
- * the files that have changed recently are copied (ADR 79).
+ * the files that have changed recently are copied (ADR 133).
  */
 public record AtomicVolumeCopy(PodDirectories pods, ContainerPauser pauser) {
 

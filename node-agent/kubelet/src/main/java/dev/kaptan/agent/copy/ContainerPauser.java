@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Pauses Pods for a copy of their volumes, only under the {@link PauseLease} of their nodes (ADR
- * 110). One pause at a time has a node, whichever process holds it.
+ * 133). One pause at a time has a node, whichever process holds it.
  *
  * @param nodes the directories of the nodes, in the same order for every holder
  */

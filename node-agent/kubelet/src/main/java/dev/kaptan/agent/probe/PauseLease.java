@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The containers that are paused for a copy of their volumes (ADR 110). The lease is a file, so
+ * The containers that are paused for a copy of their volumes (ADR 133). The lease is a file, so
  * that it outlives its holder, and its modification time is its last renewal. A released lease
  * keeps its containers, for the probes that were running meanwhile.
  */

@@ -181,7 +181,7 @@ public final class SimulatedNodes implements AutoCloseable {
     }
 
     /**
-     * Also simulates each Node that has the {@link #LABEL}, once it has a Pod CIDR (ADR 126).
+     * Also simulates each Node that has the {@link #LABEL}, once it has a Pod CIDR (ADR 128).
      *
      * @param hasAgent tests by a Node's name whether something else runs its Pods; may send
      *     requests

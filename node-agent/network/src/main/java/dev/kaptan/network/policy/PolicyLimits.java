@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Size limits for one NetworkPolicy, which bound the load that it puts on a node (ADR 41). */
+/** Size limits for one NetworkPolicy, which bound the load that it puts on a node (ADR 23). */
 final class PolicyLimits {
 
     /** The maximum number of rules in a policy. Each becomes up to eight nftables rules. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides which Ingress or Gateway gets each port of {@code localhost} and of the advertised
- * address (ADR 107). Programs, Pods and other clusters come first. Then a Service keeps the ports
+ * address (ADR 109). Programs, Pods and other clusters come first. Then a Service keeps the ports
  * that it has, and otherwise the oldest claim wins.
  */
 final class HostPortAllocator {

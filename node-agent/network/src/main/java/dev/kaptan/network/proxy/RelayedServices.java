@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Services of a host without nftables (ADR 120). Their ranges are local addresses, and a {@link
+ * The Services of a host without nftables (ADR 20). Their ranges are local addresses, and a {@link
  * ServiceRelay} listens on each port. Only for IPv4. Thread-safe.
  */
 final class RelayedServices {

@@ -1,7 +1,7 @@
 package dev.kaptan.network.proxy;
 
 /**
- * Size limits for one Service, which bound the load that it puts on a node (ADR 41). Each limit is
+ * Size limits for one Service, which bound the load that it puts on a node (ADR 23). Each limit is
  * divided equally among the Service's ports.
  *
  * @param ports the number of Service ports

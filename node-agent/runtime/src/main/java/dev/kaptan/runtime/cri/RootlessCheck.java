@@ -11,7 +11,7 @@ import dev.kaptan.runtime.cgroup.HostCapabilities.Users;
 import java.io.IOException;
 import java.util.Objects;
 
-/** Rejects what an engine without root cannot give a Pod (ADR 119). */
+/** Rejects what an engine without root cannot give a Pod (ADR 134). */
 final class RootlessCheck {
     private RootlessCheck() {}
 

@@ -1,5 +1,5 @@
 /**
- * The Linux namespaces, the uplink and the cgroup of a cluster that runs without root (ADR 119). It
+ * The Linux namespaces, the uplink and the cgroup of a cluster that runs without root (ADR 134). It
  * never decides whether a cluster needs them.
  */
 @NullMarked

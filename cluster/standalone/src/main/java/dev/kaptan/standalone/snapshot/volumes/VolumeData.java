@@ -35,7 +35,7 @@ import java.util.function.Function;
 /**
  * The directories of the PersistentVolumes, VolumeSnapshots and {@link EmptyDirs} of this host's
  * nodes. A copy has the same layout as the data directory: {@code nodes/NODE/volumes/NAME} (ADR
- * 79).
+ * 133).
  */
 public record VolumeData(Path dataDirectory) {
 

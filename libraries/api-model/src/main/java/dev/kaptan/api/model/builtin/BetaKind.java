@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * A beta version of a built-in kind, which a server offers only on request. It is derived from the
- * kind's {@code v1} and stored as that (ADR 122).
+ * kind's {@code v1} and stored as that (ADR 64).
  *
  * @param introduced the minor release that added it
  * @param deprecated the minor release that deprecated it
