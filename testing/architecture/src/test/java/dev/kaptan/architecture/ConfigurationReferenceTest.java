@@ -32,7 +32,7 @@ class ConfigurationReferenceTest {
 
             ## Files
 
-            The API server reads these optional files from the data directory. A new file needs a restart; changes apply within two seconds.
+            The API server reads these optional files from the data directory. A new file needs a restart; changes apply within two seconds, and an invalid one is logged and ignored. A separate gateway names them in [its properties](#gateway-properties).
 
             | File | Contents |
             |---|---|
