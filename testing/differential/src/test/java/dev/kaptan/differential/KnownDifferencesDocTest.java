@@ -19,7 +19,7 @@ class KnownDifferencesDocTest {
 
 <!-- Generated from testing/differential/accepted-differences.yaml with -Dkaptan.rewrite=golden. -->
 
-A test suite sends the same requests to Kaptan and to Kubernetes 1.34, runs the same Pods on both, and fails on any difference that is not listed here. Of an error message, it compares the first line without the lists and objects that it shows.
+A test suite sends the same requests to Kaptan and to Kubernetes 1.34, runs the same Pods on both, and fails on any difference that is not listed here. Of an error message, it compares the first line without the lists and objects that it shows. [`accepted-differences.yaml`](../../testing/differential/accepted-differences.yaml) has the reason for each; many are changes that upstream made after 1.34.
 """;
 
     @Test
@@ -42,9 +42,8 @@ A test suite sends the same requests to Kaptan and to Kubernetes 1.34, runs the 
                                         Collectors.toList()));
         var text = new StringBuilder(HEADING + INTRODUCTION);
         areas.forEach((area, entries) -> {
-            text.append("\n### " + area + "\n\n| Difference | Reason |\n|---|---|\n");
-            entries.forEach(entry ->
-                    text.append("| " + entry.difference() + " | " + entry.reason() + " |\n"));
+            text.append("\n### " + area + "\n\n");
+            entries.forEach(entry -> text.append("- " + entry.difference() + "\n"));
         });
         return text.toString();
     }

@@ -3,6 +3,7 @@ package dev.kaptan.conformance;
 import dev.kaptan.conformance.ConformanceSuite.TestResult;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -61,19 +62,21 @@ record ExpectedGaps(List<Gap> gaps) {
                 .orElse(result);
     }
 
-    /** Returns the table in {@code docs/reference/platforms.md}. */
+    /** Returns the table in {@code docs/reference/platforms.md}, with one row for each reason. */
     String markdown() {
-        return gaps.stream()
-                .map(gap ->
-                        "| %s | %s | %s |\n"
-                                .formatted(
-                                        gap.testName(),
-                                        gap.forms().stream()
-                                                .map(Form::title)
-                                                .collect(Collectors.joining(", ")),
-                                        gap.reason()))
+        var table = new StringBuilder("| Test | Fails for | Reason |\n|---|---|---|\n");
+        gaps.stream()
                 .collect(
-                        Collectors.joining(
-                                "", "| Test | Fails for | Reason |\n|---|---|---|\n", ""));
+                        Collectors.groupingBy(
+                                gap ->
+                                        gap.forms().stream()
+                                                        .map(Form::title)
+                                                        .collect(Collectors.joining(", "))
+                                                + " | "
+                                                + gap.reason(),
+                                LinkedHashMap::new,
+                                Collectors.mapping(Gap::testName, Collectors.joining("<br>"))))
+                .forEach((cells, tests) -> table.append("| %s | %s |\n".formatted(tests, cells)));
+        return table.toString();
     }
 }

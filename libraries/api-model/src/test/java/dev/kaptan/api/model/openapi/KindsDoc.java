@@ -114,24 +114,29 @@ final class KindsDoc {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Skips fields that are nested in fields without effect. */
+    /** Names the siblings of one reason together. Skips fields within fields without effect. */
     private void collect(
             String type, String path, Set<String> above, Map<Integer, List<String>> found) {
         if (!above.add(type)) {
             return;
         }
+        var siblings = new TreeMap<Integer, List<String>>();
         upstream.types()
                 .getOrDefault(type, Map.of())
                 .forEach((field, target) -> {
                     var reason = apiList.reason(type, field);
                     if (reason != null) {
-                        add(found, reason, "`" + path + field + "`");
+                        add(siblings, reason, field);
                     } else if (target.equals(PODS)) {
                         add(found, 0, "Pod fields in `" + path + field + "`");
                     } else {
                         collect(target, path + field + ".", above, found);
                     }
                 });
+        siblings.forEach((reason, fields) -> {
+            var names = String.join(", ", fields);
+            add(found, reason, "`" + path + (fields.size() == 1 ? names : "{" + names + "}") + "`");
+        });
         above.remove(type);
     }
 
