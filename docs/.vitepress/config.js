@@ -11,7 +11,7 @@ function sidebar() {
   return index.split(/^## /m).slice(1).map((section) => ({
     text: section.split('\n', 1)[0],
     collapsed: true,
-    items: [...section.matchAll(/^- \[(.+?)\]\((.+?)\.md\)/gm)].map(([, text, page]) => ({
+    items: [...section.matchAll(/^- (?:Tutorial: )?\[(.+?)\]\((.+?)\.md\)/gm)].map(([, text, page]) => ({
       text,
       link: '/' + page.replace(/README$/, ''),
     })),
