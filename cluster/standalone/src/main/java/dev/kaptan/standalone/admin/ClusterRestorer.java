@@ -208,7 +208,7 @@ public record ClusterRestorer(
             var ranges = choice.release();
             if (!ranges.isEmpty()) {
                 new LeftoverServiceRulesCleaner(directory, ranges)
-                        .remove(EngineSelector.of(directory, null));
+                        .remove(EngineSelector.forRemoval(directory, null));
             }
             choice.reserve(network);
         }

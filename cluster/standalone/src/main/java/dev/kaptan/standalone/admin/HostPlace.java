@@ -315,8 +315,7 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
         var services = ServiceCidrAllocator.of(dataDirectory);
         var ranges = services.release();
         if (chosen instanceof NodeEngine.Docker docker
-                && (services.isLast()
-                        || !docker.network().equals(NodeEngine.Docker.SHARED_NETWORK))) {
+                && !ClusterNetworkSelector.dockerRanges(services).contains(docker.podRange())) {
             removeNetwork(docker);
         }
         new LeftoverServiceRulesCleaner(dataDirectory, ranges).remove(chosen);
@@ -330,10 +329,7 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
         release();
     }
 
-    /**
-     * Removes the Docker network that all clusters share. Call only when resetting the last
-     * cluster.
-     */
+    /** Removes a Docker network. Call only when resetting the last cluster that uses it. */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
         var settings = DockerSettings.of("reset", engine.host(), engine.network(), range);

@@ -174,7 +174,7 @@ public record ClusterNetworkSelector(
      * Returns the Pod CIDRs of the other clusters on Docker. The routes do not show one while its
      * cluster starts, or after {@code docker network prune}.
      */
-    List<IpPrefix> dockerRanges() {
+    public static List<IpPrefix> dockerRanges(ServiceCidrAllocator allocator) {
         var ranges = new ArrayList<IpPrefix>();
         for (var other : allocator.claims().otherOwners(allocator.dataDirectory()).values()) {
             try {
@@ -197,7 +197,7 @@ public record ClusterNetworkSelector(
         if (EmbeddedEngine.claimedPodRange(place) != null) {
             return EmbeddedEngine.podRange(place, host);
         }
-        var rest = host.reserving(dockerRanges());
+        var rest = host.reserving(dockerRanges(allocator));
         if (requested != null) {
             requireFree("--pod-cidr " + requested, requested, rest);
             EmbeddedEngine.usePodRange(place, requested);

@@ -197,9 +197,4 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
                 ? network.ranges()
                 : List.of();
     }
-
-    /** Returns whether no cluster on this host has a Service CIDR reserved. */
-    public boolean isLast() {
-        return claims.isEmpty();
-    }
 }

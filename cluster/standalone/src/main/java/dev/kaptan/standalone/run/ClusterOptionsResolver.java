@@ -17,6 +17,7 @@ import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.platform.RangeChoiceLock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,10 @@ record ClusterOptionsResolver(ClusterFlags flags) {
     }
 
     ClusterOptions options(ClusterConfig config) throws IOException {
+        return RangeChoiceLock.OF_HOST.call(() -> choose(config));
+    }
+
+    private ClusterOptions choose(ClusterConfig config) throws IOException {
         var plane = ControlPlaneConfig.read(flags.directory());
         var store = EtcdOptions.endpoints(config);
         var networks = ClusterNetworkSelector.onThisHost(flags.directory(), config);

@@ -13,6 +13,7 @@ import dev.kaptan.standalone.config.AdvertiseAddressChecker;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
 import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.NamedClusterInitializer;
+import dev.kaptan.standalone.config.ServiceCidrAllocator;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -21,6 +22,7 @@ import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.platform.RangeChoiceLock;
 import dev.kaptan.standalone.supervisor.install.Installation;
 
 import org.jspecify.annotations.Nullable;
@@ -181,7 +183,10 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
                     dataDirectory, metadata -> metadata.withPodCidr(range.toString()));
         }
         try {
+            var onDocker =
+                    ClusterNetworkSelector.dockerRanges(ServiceCidrAllocator.of(dataDirectory));
             if (canRunEmbedded()
+                    && onDocker.stream().noneMatch(range::overlaps)
                     && (engine == null
                             ? new NodeEngine.Docker(DockerSettings.DEFAULT_HOST).isMissing()
                             : engine.equals(ClusterMetadata.EMBEDDED))) {
@@ -199,8 +204,13 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
         var options = portableOptions(saved);
         options.putAll(flags);
         adoptNodeName(saved);
-        var networks = ClusterNetworkSelector.onThisHost(dataDirectory, file.read().with(options));
-        networks.services(networks.engine(), null); // by this claim, others find the ports
+        RangeChoiceLock.OF_HOST.call(() -> {
+            var networks =
+                    ClusterNetworkSelector.onThisHost(dataDirectory, file.read().with(options));
+            return networks.services(
+                    networks.engine(), null); // by this claim, others find the ports
+        });
+
         assignPorts(flags);
         file.write(file.read().with(options));
         new ClusterRootKeys(dataDirectory).createMissing(Instant.now(), true);

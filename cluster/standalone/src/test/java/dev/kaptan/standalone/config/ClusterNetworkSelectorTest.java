@@ -94,7 +94,7 @@ class ClusterNetworkSelectorTest {
         neighbor("damaged", DOCKER, "10.9.0.0/20");
         Files.writeString(directory.resolve("damaged/metadata.yaml"), "[");
 
-        assertThat(selector("none", "embedded").dockerRanges())
+        assertThat(ClusterNetworkSelector.dockerRanges(selector("none", "embedded").allocator()))
                 .containsExactlyInAnyOrderElementsOf(prefixes("10.244.0.0/16", "10.8.0.0/20"));
         assertThatThrownBy(() -> neighbor("embedded", "embedded", "10.8.1.0/24"))
                 .hasMessageContaining("--pod-cidr 10.8.1.0/24 overlaps 10.8.0.0/20");

@@ -123,12 +123,6 @@ public record CidrClaims(Path directory) {
         }
     }
 
-    /** Returns whether no range is claimed. */
-    public boolean isEmpty() {
-        var claims = directory.toFile().list();
-        return claims == null || claims.length == 0;
-    }
-
     private Path claimFile(IpPrefix range) {
         return directory.resolve(
                 range.first() + (range.prefix() == USUAL_PREFIX ? "" : "_" + range.prefix()));
