@@ -9,8 +9,10 @@ import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.Polling;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,9 +33,7 @@ class NodeReportTest {
     @Test
     void retriesARejectedStatusUpdateImmediately(@TempDir Path directory) throws Exception {
         var pki = new TestPki(directory);
-        var runtime =
-                new InMemoryContainerRuntime(
-                        Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+        var runtime = newRuntime();
         try (var api = new TestApiServer()) {
             try (var first = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
                 Polling.await(SOON).until(() -> AgentUnderTest.node(api), Objects::nonNull);
@@ -48,6 +48,62 @@ class NodeReportTest {
                 assertThat(second.url("/")).isNotEmpty();
             }
         }
+    }
+
+    @Test
+    void afterARebootNoSandboxFailsForLackOfThePodCidr(@TempDir Path directory) throws Exception {
+        var pki = new TestPki(directory);
+        var data = directory.resolve("data");
+        try (var api = new TestApiServer()) {
+            try (var _ = AgentUnderTest.start(api, data, pki, newRuntime())) {
+                AgentUnderTest.assignPodCidr(api);
+            }
+            api.client
+                    .resource(
+                            new PodBuilder()
+                                    .withNewMetadata()
+                                    .withName("web")
+                                    .withNamespace("default")
+                                    .endMetadata()
+                                    .withNewSpec()
+                                    .withNodeName(AgentUnderTest.NODE)
+                                    .addNewContainer()
+                                    .withName("web")
+                                    .withImage("web:1")
+                                    .endContainer()
+                                    .endSpec()
+                                    .build())
+                    .create();
+            for (int i = 0; i < 4; i++) {
+                api.failNext(
+                        "GET", "/nodes/" + AgentUnderTest.NODE, 403); // the Pods are known first
+            }
+
+            try (var _ = AgentUnderTest.start(api, data, pki, newRuntime())) {
+                var reasons =
+                        Polling.await(SOON)
+                                .until(
+                                        () ->
+                                                api
+                                                        .client
+                                                        .v1()
+                                                        .events()
+                                                        .inNamespace("default")
+                                                        .list()
+                                                        .getItems()
+                                                        .stream()
+                                                        .map(Event::getReason)
+                                                        .toList(),
+                                        all -> all.contains("Started"));
+
+                assertThat(reasons).doesNotContain("FailedCreatePodSandBox");
+            }
+        }
+    }
+
+    private static InMemoryContainerRuntime newRuntime() {
+        return new InMemoryContainerRuntime(
+                Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
     }
 
     private static Node reportedLongAgo(Node node) {

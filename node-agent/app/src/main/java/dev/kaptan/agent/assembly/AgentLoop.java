@@ -31,6 +31,8 @@ public final class AgentLoop {
     /** It starts low, because the embedded engine starts at the same time as the agent. */
     private static final Backoff RETRY = Backoff.exponential(DEBOUNCE, Duration.ofSeconds(2));
 
+    private static final Duration POD_CIDR_TIMEOUT = Duration.ofSeconds(3);
+
     private final AgentContext context;
     private final NodePodSource pods;
     private final RuntimeRelister containers;
@@ -87,6 +89,9 @@ public final class AgentLoop {
             int failures = 0;
             while (!pods.synced() || !containers.relist()) {
                 Thread.sleep(pods.synced() ? RETRY.after(failures++) : DEBOUNCE);
+            }
+            if (!pods.uids().isEmpty()) {
+                reporter.awaitPodCidr(POD_CIDR_TIMEOUT); // their sandboxes would fail without it
             }
             context.informers()
                     .of(context.boundPods())

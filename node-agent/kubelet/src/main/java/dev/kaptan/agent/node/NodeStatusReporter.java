@@ -14,17 +14,20 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeRuntimeHandler;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -62,6 +65,7 @@ public final class NodeStatusReporter implements Runnable {
     private final Consumer<List<String>> onPodCidr;
     private final InstantSource clock;
     private final Semaphore woken = new Semaphore(0);
+    private final CountDownLatch networkKnown = new CountDownLatch(1);
     private Instant reported = Instant.MIN;
     private boolean announced;
     private int incomplete;
@@ -112,6 +116,17 @@ public final class NodeStatusReporter implements Runnable {
         woken.release();
     }
 
+    /**
+     * Waits until the runtime has the Node's Pod CIDR or there is none, but not longer than the
+     * timeout.
+     */
+    public void awaitPodCidr(Duration timeout) throws InterruptedException {
+        if (networkKnown.getCount() > 0) {
+            wake();
+            networkKnown.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
     /** Reports the status, renews the Lease and returns the delay before the next report. */
     private Duration report() {
         try {
@@ -138,7 +153,12 @@ public final class NodeStatusReporter implements Runnable {
             unready = 0;
             return HEARTBEAT_INTERVAL;
         } catch (RuntimeException e) {
-            if (announced || incomplete >= SILENT_STARTUP_FAILURES) {
+            // A conflict is ordinary: the controllers write a new Node too, and the retry reads it.
+            boolean ordinary =
+                    !announced
+                            || (e instanceof KubernetesClientException rejected
+                                    && rejected.getCode() == HttpURLConnection.HTTP_CONFLICT);
+            if (!ordinary || incomplete >= SILENT_STARTUP_FAILURES) {
                 warnOnce(RootCause.message(e));
             }
             return RETRY.after(incomplete++);
@@ -162,11 +182,13 @@ public final class NodeStatusReporter implements Runnable {
     private ObservedNode withNetwork(ObservedNode found, @Nullable Node known) {
         var cidr = podCidr(known);
         if (known == null || cidr == null) {
+            networkKnown.countDown();
             return found.withoutNetwork("the node has no pod CIDR yet");
         }
         try {
             var all = known.getSpec().getPodCIDRs();
             onPodCidr.accept(all.isEmpty() ? List.of(cidr) : all);
+            networkKnown.countDown();
             return found;
         } catch (ContainerRuntimeException rejected) {
             return found.withoutNetwork(String.valueOf(rejected.getMessage()));

@@ -226,7 +226,7 @@ final class PodWorker {
                     "Failed to sync pod {}, retrying in {}: {}",
                     uid,
                     retry,
-                    e instanceof Error ? e.toString() : e.getMessage());
+                    e instanceof Error ? e.toString() : FailureMessage.of(e));
             LOG.debug("pod {}", uid, e);
             errors.failed(uid, () -> lastKnown, e);
             var nextSync = context.clock().instant().plus(retry);
