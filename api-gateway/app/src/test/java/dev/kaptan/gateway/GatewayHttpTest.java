@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 class GatewayHttpTest {
@@ -180,7 +182,26 @@ class GatewayHttpTest {
                 PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));
         var client = new RawHttpsClient(gateway, "CN=admin,O=system:masters");
 
-        assertThat(client.upload(PODS, 256 << 20)).isLessThan(128 << 20);
+        assertThat(client.upload(PODS, 256 << 20)).isBetween(64L << 20, 128L << 20);
+    }
+
+    @Test
+    void stopsDiscardingAHugeBodyOverHttp2() throws Exception {
+        engine.on(
+                PODS, request -> ScriptedEngine.text(String.valueOf(request.body().read().length)));
+        var sent = new AtomicInteger();
+        var mebibyte = new byte[1 << 20];
+        var parts = Stream.generate(() -> mebibyte).limit(256).peek(_ -> sent.incrementAndGet());
+        var body = BodyPublishers.ofByteArrays(parts::iterator);
+
+        // The reset of the stream may reach the client's caller before the response does.
+        admin.sendAsync(
+                        gateway.request(PODS).version(HttpClient.Version.HTTP_2).POST(body).build(),
+                        BodyHandlers.discarding())
+                .handle((_, _) -> "ended")
+                .get(1, TimeUnit.MINUTES);
+
+        assertThat(sent).hasValueBetween(64, 128);
     }
 
     @Test

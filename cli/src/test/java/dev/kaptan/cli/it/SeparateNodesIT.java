@@ -117,8 +117,16 @@ class SeparateNodesIT {
                             .orThrow();
             inPod(host, "web-2", "cat /tmp/clients", client);
 
-            assertThat(neighbor.shell("curl -s -m 2 " + SECOND + ":9100 || echo exit $?"))
+            // The neighbor routes through the host, which serves it the same port and forwards
+            // nothing.
+            assertThat(neighbor.httpGet(host.address() + ":9100")).contains("node-1");
+            assertThat(
+                            neighbor.shell(
+                                    "curl -s -m 1 --retry 2 --retry-delay 1 "
+                                            + SECOND
+                                            + ":9100 || echo exit $?"))
                     .contains("exit 28");
+            onHost(host, SECOND + ":9100", "node-2");
             neighbor.shell("ip route delete default"); // it now reaches only its own subnet
             inPod(host, "web-2", "timeout 2 wget http://192.0.2.2:1 2>&1", "refused");
 

@@ -59,7 +59,7 @@ class OneMechanismTest {
     }
 
     @Test
-    void oneFactoryBuildsKubernetesClients() throws IOException {
+    void oneFactoryBuildsTheProductsClientsAndOneThoseOfAUsersTests() throws IOException {
         assertThat(classesWith("new KubernetesClientBuilder"))
                 .as("use KubernetesClientFactory; a test's client has the user's own transport")
                 .containsExactlyInAnyOrder("KubernetesClientFactory", "ClientFactory");

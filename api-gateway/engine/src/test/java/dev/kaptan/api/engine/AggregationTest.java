@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Tests APIServices against a fake extension API server. */
 class AggregationTest {
@@ -46,6 +47,7 @@ class AggregationTest {
 
     private final Map<String, String> documents = new ConcurrentHashMap<>();
     private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch hanging = new CountDownLatch(1);
     private volatile boolean hangs;
     private TestServer server;
 
@@ -70,6 +72,7 @@ class AggregationTest {
             ApiResponse.ExtensionServer target, String path, Duration timeout)
             throws IOException, InterruptedException {
         if (hangs) {
+            hanging.countDown();
             over.await();
         }
         String document = documents.get(path);
@@ -212,6 +215,7 @@ class AggregationTest {
         hangs = true;
         server.delete("/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/ext-1");
         createEndpoints(true);
+        assertThat(hanging.await(1, TimeUnit.MINUTES)).as("a request hangs").isTrue();
 
         long begin = System.nanoTime();
         assertThat(discovered("ext.io").path("versions").path(0).path("resources")).isNotEmpty();

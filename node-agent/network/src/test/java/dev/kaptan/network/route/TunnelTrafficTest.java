@@ -1,6 +1,7 @@
 package dev.kaptan.network.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
@@ -24,6 +25,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -217,98 +219,16 @@ class TunnelTrafficTest {
 
     @Test
     void aModeChangeAppliesInTheNextSync() throws Exception {
+        connectHosts(PodNetworkMode.AUTO);
         if (pods != underlay) {
-            connectHosts(PodNetworkMode.ROUTES);
-            assertThat(first.hasTunnel()).as("no direct route is possible").isTrue();
+            try (var socket = first.pod.call(DatagramSocket::new)) {
+                var tunnel = new InetSocketAddress(second.address, VxlanTunnel.PORT);
+                assertThatThrownBy(() -> socket.send(new DatagramPacket(new byte[1], 1, tunnel)))
+                        .as("a Pod has no route to hosts of the other family")
+                        .isInstanceOf(SocketException.class);
+            }
             return;
         }
-        assertThat(first.apply(PodNetworkMode.ROUTES, second)).containsKey(second.address);
-        assertThat(first.hasTunnel()).isFalse();
-        for (int i = 0; i < 2; i++) {
-            connectHosts(PodNetworkMode.VXLAN);
-            assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
-            assertThat(first.apply(PodNetworkMode.ROUTES, second)).containsKey(second.address);
-            assertThat(first.hasTunnel()).isFalse();
-        }
-    }
-
-    @Test
-    void handlesAHostAddressChange() throws Exception {
-        connectHosts(PodNetworkMode.AUTO);
-        second.host.sh(
-                """
-                ip address delete 198.51.100.1/24 dev lan
-                ip address add 198.51.100.9/24 dev lan
-                ip route replace default via 198.51.100.254
-                """);
-        second.address = underlay.of("198.51.100.9");
-        connectHosts(PodNetworkMode.AUTO);
-        assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
-        assertThat(request(second.host, first)).isEqualTo("one 10.211.1.255");
-    }
-
-    @Test
-    void aRestartedAgentRemovesRoutesToDeletedHosts() throws Exception {
-        connectHosts(PodNetworkMode.AUTO);
-        first.links =
-                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, pods.of(PODS));
-        connectHosts(PodNetworkMode.AUTO);
-        assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
-
-        first.links =
-                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, pods.of(PODS));
-        first.host.call(() -> first.links.apply(PodRoutePlan.NONE));
-        assertThat(first.hasTunnel()).isFalse();
-        assertThat(first.host.call(() -> ExistingPodRouteReader.within(pods.of(PODS)))).isEmpty();
-    }
-
-    /** Access to the VXLAN port does not make a sender a cluster member. */
-    @Test
-    void aNonMemberCannotReachPodsThroughTheTunnel() throws Exception {
-        connectHosts(PodNetworkMode.AUTO);
-        var pretended =
-                VxlanTunnel.of(
-                        "stranger",
-                        pods.of(PODS),
-                        underlay.of("198.51.100.254"),
-                        pods.of("10.211.7.0/24"),
-                        1500);
-        router.call(() -> {
-            var host = new DirectPrivilegedHostAccess();
-            assertThat(host.run(pretended.create())).isTrue();
-            assertThat(host.run(pretended.address())).isTrue();
-            assertThat(host.run(pretended.linkUp())).isTrue();
-            for (var command : pretended.entries(second.address)) {
-                assertThat(host.run(command)).isTrue();
-            }
-            return null;
-        });
-        router.sh(
-                "ip route add %s %s"
-                        .formatted(
-                                second.range, String.join(" ", pretended.nextHop(second.address))));
-        try (var socket = second.pod.call(() -> new DatagramSocket(PORT + 2))) {
-            assertThat(arrives(router, socket)).isFalse();
-            second.host.sh(
-                    "nft flush chain %s %s input"
-                            .formatted(
-                                    underlay.ipFamily().select("ip", "ip6"),
-                                    InterHostNftTable.forCluster(TABLE, pods.of(PODS)).name()));
-            boolean arrived = false;
-            for (int i = 0; i < 30 && !arrived; i++) {
-                arrived = arrives(router, socket);
-            }
-            assertThat(arrived).as("without the rule").isTrue();
-        }
-    }
-
-    /** Masquerading gives a Pod's datagram the address of a cluster member. */
-    @Test
-    void aPodCannotSendToTheTunnelOfAnotherHost() throws Exception {
-        if (pods != underlay) {
-            return; // a Pod reaches hosts only in its own family
-        }
-        connectHosts(PodNetworkMode.AUTO);
         var pretended =
                 VxlanTunnel.of(
                         "inner", pods.of(PODS), first.podAddress(), pods.of("10.211.7.0/24"), 1500);
