@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.Polling;
+import dev.kaptan.testing.TestParts;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;

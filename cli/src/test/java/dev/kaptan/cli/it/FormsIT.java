@@ -7,6 +7,7 @@ import dev.kaptan.conformance.Form;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.QuickStart;
 import dev.kaptan.testing.SimulatedDesktop;
+import dev.kaptan.testing.TestParts;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;

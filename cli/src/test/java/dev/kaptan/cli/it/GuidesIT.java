@@ -3,6 +3,7 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.TestParts;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;

@@ -78,6 +78,8 @@ class HelmIT {
         var upstream = directory.resolve("upstream");
         try (var worker = new SimulatedHost("worker", "198.51.100.2", directory.resolve("w"))) {
             run(
+                    "env",
+                    "KAPTAN_OWNER=" + ProcessHandle.current().pid(),
                     "testing/upstream/run",
                     "start",
                     upstream.toString(),

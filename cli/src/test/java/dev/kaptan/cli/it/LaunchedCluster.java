@@ -295,6 +295,7 @@ public final class LaunchedCluster implements TestCluster {
                         .filter(Files::isReadable)
                         .map(LaunchedCluster::readLatin1)
                         .toList();
+        keep(output);
         launcher("reset");
         try {
             backingStore.close();
@@ -307,6 +308,25 @@ public final class LaunchedCluster implements TestCluster {
                                 .flatMap(String::lines)
                                 .filter(NOT_IN_THE_EXECUTABLE.asPredicate()))
                 .isEmpty();
+    }
+
+    /** The reset deletes the logs and the events, which a failed test needs. */
+    private void keep(List<String> logs) {
+        try {
+            var file =
+                    Files.createDirectories(Path.of("target/cluster-logs"))
+                            .resolve(dataDirectory.getFileName() + "-" + ports.api() + ".log");
+            var events =
+                    Files.exists(dataDirectory.resolve("run/kaptan.pid"))
+                                    && ExternalTools.kubectlInstalled()
+                            ? kubectl("get", "events", "--all-namespaces", "--request-timeout=2s")
+                                    .all()
+                            : "";
+            Files.writeString(file, String.join("\n", logs) + events);
+            System.out.println("The cluster's logs and events are in " + file.toAbsolutePath());
+        } catch (IOException e) {
+            System.err.println("The cluster's logs are lost: " + e);
+        }
     }
 
     /** Reads a log in which a killed process may have left half a character. */

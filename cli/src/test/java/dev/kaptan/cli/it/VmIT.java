@@ -1,5 +1,6 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.testing.TestParts;
 import dev.kaptan.testing.VmScripts;
 
 import org.junit.jupiter.api.Tag;

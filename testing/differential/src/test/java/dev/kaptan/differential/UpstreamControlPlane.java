@@ -2,6 +2,7 @@ package dev.kaptan.differential;
 
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.service.GuardedProcess;
 import dev.kaptan.testing.FreePort;
 
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class UpstreamControlPlane implements AutoCloseable {
     private static final Path BINARIES =
             installed("KAPTAN_KUBERNETES", "kubernetes").resolve("bin");
 
-    private final Deque<Process> processes = new ArrayDeque<>();
+    private final Deque<GuardedProcess> processes = new ArrayDeque<>();
     private final Path directory;
     private final int port = FreePort.any();
     private final ApiClient client = new ApiClient("https://127.0.0.1:" + port, TOKEN);
@@ -174,11 +175,14 @@ public final class UpstreamControlPlane implements AutoCloseable {
     private void launch(Path program, List<String> flags) throws IOException {
         var command = Stream.concat(Stream.of(program.toString()), flags.stream()).toList();
         processes.push(
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve(program.getFileName() + ".log").toFile())
-                        .start());
+                GuardedProcess.start(
+                        new ProcessBuilder(command)
+                                .directory(directory.toFile())
+                                .redirectErrorStream(true)
+                                .redirectOutput(
+                                        directory
+                                                .resolve(program.getFileName() + ".log")
+                                                .toFile())));
     }
 
     public ApiClient client() {
@@ -188,6 +192,9 @@ public final class UpstreamControlPlane implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        for (var guarded : processes) {
+            guarded.process().destroyForcibly().onExit().join();
+            guarded.close();
+        }
     }
 }

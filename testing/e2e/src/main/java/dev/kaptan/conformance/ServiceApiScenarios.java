@@ -12,6 +12,7 @@ final class ServiceApiScenarios {
 
     private static final String PREFIX = "[sig-network] Services should ";
     private static final int COUNT = 100;
+    private static final int BATCH = 10;
 
     private ServiceApiScenarios() {}
 
@@ -104,24 +105,27 @@ final class ServiceApiScenarios {
     private static void latency(ClusterFixture cluster) throws InterruptedException {
         PodFixtures.create(cluster, "web", "web", PodFixtures.SPEC);
         PodFixtures.awaitRunning(cluster, "web", 1);
-        var created = new HashMap<String, Instant>();
-        for (int i = 0; i < COUNT; i++) {
-            created.put("s-" + i, Instant.now());
-            cluster.create(
-                    cluster.core("services"),
-                    "{metadata: {name: s-%d}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
-                            .formatted(i));
-        }
         var waits = new HashMap<String, Duration>();
-        ClusterFixture.await(
-                "all Services have endpoints",
-                () -> {
-                    for (String name : withEndpoints(cluster)) {
-                        waits.computeIfAbsent(
-                                name, key -> Duration.between(created.get(key), Instant.now()));
-                    }
-                    return waits.size() == COUNT;
-                });
+        // In batches, or the first Service's wait would include the creation of all others.
+        for (int first = 0; first < COUNT; first += BATCH) {
+            var created = new HashMap<String, Instant>();
+            for (int i = first; i < first + BATCH; i++) {
+                created.put("s-" + i, Instant.now());
+                cluster.create(
+                        cluster.core("services"),
+                        "{metadata: {name: s-%d}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
+                                .formatted(i));
+            }
+            ClusterFixture.await(
+                    "the Services have endpoints",
+                    () -> {
+                        for (String name : withEndpoints(cluster)) {
+                            waits.computeIfAbsent(
+                                    name, key -> Duration.between(created.get(key), Instant.now()));
+                        }
+                        return waits.keySet().containsAll(created.keySet());
+                    });
+        }
         var sorted = waits.values().stream().sorted().toList();
         Duration half = sorted.get(COUNT / 2);
         Expect.that(half.toSeconds() < 20, "half within 20 s", half);

@@ -11,6 +11,7 @@ import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.TestEngine;
+import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.service.Program;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -39,7 +40,9 @@ final class TestContainerd implements AutoCloseable {
         directory = Files.createTempDirectory("cri");
         EngineSettings settings =
                 programs.apply(TestEngine.settings(directory.resolve("e"), NODES));
-        podRange = EmbeddedEngine.podRange(settings.directory());
+        // The Docker clusters of other tests take the first ranges, and have no route at first.
+        var host = HostNetworks.read().reserving(HostNetworks.POD_CANDIDATES.subList(0, 6));
+        podRange = EmbeddedEngine.podRange(settings.directory(), host);
         engine = new EmbeddedEngine(settings);
         engine.start(line -> {});
         TestEngine.load(settings, busybox());

@@ -2,16 +2,17 @@ package dev.kaptan.differential.node;
 
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
+import dev.kaptan.testing.TestParts;
 
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Compares the node of {@code kaptan up}, on each engine, with what the kubelet did in each
@@ -24,13 +25,15 @@ class LiveNodeTest {
 
     private final KubeletRecordings kubelet = new KubeletRecordings();
 
+    static Stream<String> engines() {
+        return TestParts.select(List.of("embedded", "docker"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"embedded", "docker"})
+    @MethodSource("engines")
     void everyDifferenceHasAStatedReason(String engine, @TempDir Path directory)
             throws IOException {
-        Assumptions.assumeTrue(
-                System.getProperty("kaptan.node.engine", engine).equals(engine),
-                "another engine is selected");
+
         try (var cluster = RealCluster.kaptan(directory, engine)) {
             try (var node = new LiveNode(cluster.kubeconfig(), directory, false)) {
                 var scenarios = NodeScenario.selected();

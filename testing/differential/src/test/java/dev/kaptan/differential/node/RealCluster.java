@@ -31,6 +31,10 @@ record RealCluster(Path kubeconfig, Runnable stop) implements AutoCloseable {
                 () ->
                         ExternalCommand.of(
                                         "../upstream/run", "start", data.toString(), "busybox:1.36")
+                                .with(
+                                        Map.of(
+                                                "KAPTAN_OWNER",
+                                                String.valueOf(ProcessHandle.current().pid())))
                                 .run(COMMAND)
                                 .orThrow());
     }
