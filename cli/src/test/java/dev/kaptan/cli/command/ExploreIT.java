@@ -175,6 +175,7 @@ class ExploreIT {
      */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("nightly")
     void theOperatorGetsTheSurroundingsOfItsDeployment() throws IOException {
         var deployment =
                 Files.writeString(
@@ -320,6 +321,7 @@ class ExploreIT {
     }
 
     @Test
+    @Tag("nightly")
     void aTestCommandReplacesTheScenariosAndItsFailureIsAFinding() throws IOException {
         var test =
                 Files.writeString(
@@ -354,6 +356,7 @@ class ExploreIT {
                     setsid MARKED & echo forked                     | exited with code 0                          | forked
                     (setsid MARKED &); kubectl get pods -A --watch  | changed nothing                             | It printed nothing
                     """)
+    @Tag("nightly")
     void aBrokenOperatorEndsWithTheReasonAndLeavesNoProcess(
             String script, String reason, String output) throws IOException {
         var result = explore("--budget=1", "sh", "-c", script.replace("MARKED", markedProcess()));
@@ -378,6 +381,7 @@ class ExploreIT {
     /** The test ends only in the first run. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("nightly")
     void aPropertyThatTheTimeDoesNotReachFailsTheExploration() {
         var result =
                 explore(
@@ -389,6 +393,7 @@ class ExploreIT {
     }
 
     @Test
+    @Tag("nightly")
     void anOperatorThatFloodsIsStopped() {
         assertThat(explore("--timeout=2m", OPERATOR, "flood").errors())
                 .contains("floods the API server");
@@ -396,6 +401,7 @@ class ExploreIT {
 
     @ParameterizedTest
     @ValueSource(ints = {15, 9})
+    @Tag("nightly")
     void aSignalToTheCommandLeavesNoProcess(int signal) throws IOException {
         var script =
                 "(setsid %1$s &); %1$s & sleep 1; kill -%2$d $PPID; wait"

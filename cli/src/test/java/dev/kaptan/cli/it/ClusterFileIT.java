@@ -6,6 +6,7 @@ import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.FreePort;
 import dev.kaptan.testing.Polling;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 
 /** The guide for users of kind, which {@link GuidesIT} runs, starts from a file of kind. */
 @NeedsEngine
+@Tag("nightly")
 class ClusterFileIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String FILE =

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** Real Pods have working addresses in each IP family of their cluster. */
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
+@Tag("nightly")
 class DualStackIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -78,7 +79,6 @@ class DualStackIT {
     }
 
     @Test
-    @Tag("nightly")
     void ipv6Only() throws IOException {
         onEmbeddedEngine("ipv6", IpFamily.IPV6);
     }
@@ -99,7 +99,6 @@ class DualStackIT {
     }
 
     @Test
-    @Tag("nightly")
     void dualStackOnDocker() throws IOException {
         var socket = "unix://" + scratch.resolve("docker.sock");
         var daemon = "mount -t tmpfs tmpfs /run && exec dockerd -H " + socket;
@@ -122,7 +121,6 @@ class DualStackIT {
     }
 
     @Test
-    @Tag("nightly")
     void dualStackOnTwoHosts() throws IOException {
         try (var first = host("first", "192.0.2.1");
                 var second = host("second", "192.0.2.2")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.testing.ExternalCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import java.time.Duration;
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#helmInstalled",
         disabledReason = "needs helm 3 or newer; tools/install-test-tools installs it")
+@Tag("nightly")
 class HelmSmokeIT {
 
     @Test

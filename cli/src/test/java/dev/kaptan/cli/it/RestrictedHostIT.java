@@ -70,12 +70,15 @@ class RestrictedHostIT {
 
     @Test
     void anOrdinaryUserRunsRealPods() {
-        runsPods(Privileges.SUBORDINATE_IDS);
+        try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
+            assertThat(host.shell(QUICK_START)).contains("Hello from hello-");
+            resetLeavesNothing(host);
+        }
     }
 
     @Tag("nightly")
     @ParameterizedTest
-    @EnumSource(names = "SUBORDINATE_IDS", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void runsPods(Privileges privileges) {
         try (var host = new RestrictedHost(scratch, privileges)) {
             var output = host.shell(QUICK_START);

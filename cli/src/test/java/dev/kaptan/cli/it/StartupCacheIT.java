@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 @EnabledIf(
         value = "dev.kaptan.cli.it.ControlPlaneIT#canSimulateHosts",
         disabledReason = "needs root")
+@Tag("nightly")
 class StartupCacheIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -133,7 +134,6 @@ class StartupCacheIT {
     }
 
     @Test
-    @Tag("nightly")
     void aCiHostAndAnUnwritableCacheGetNoTraining() throws IOException {
         environment.put("CI", "true");
         up();
@@ -147,7 +147,6 @@ class StartupCacheIT {
     }
 
     @Test
-    @Tag("nightly")
     void damagedCachesCostOnlySpeed() throws IOException {
         environment.put("CI", "true");
         var concurrent = CompletableFuture.supplyAsync(() -> kaptan("create-cache"));
@@ -171,7 +170,6 @@ class StartupCacheIT {
     }
 
     @Test
-    @Tag("nightly")
     void aFailedTrainingIsNotRepeatedUntilTheNextBuild() throws IOException {
         environment.put("KAPTAN_TIERED", "invalid");
         assertThat(kaptan("create-cache").errors())

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 @ExtendWith(DesktopExtension.class)
+@Tag("nightly")
 class KaptanContainerIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -102,7 +103,6 @@ class KaptanContainerIT {
     }
 
     @Test
-    @Tag("nightly")
     void aFileOfKindDescribesTheNodes(SimulatedDesktop desktop, @TempDir Path project)
             throws IOException {
         var file =
@@ -147,7 +147,6 @@ class KaptanContainerIT {
     }
 
     @Test
-    @Tag("nightly")
     void aProgramOnJava17ReachesAService(SimulatedDesktop desktop, @TempDir Path project)
             throws IOException {
         var java = OlderJavaHomes.of("17").resolve("bin/java");
@@ -177,7 +176,6 @@ class KaptanContainerIT {
     }
 
     @Test
-    @Tag("nightly")
     void aRejectedManifestFailsTheStartWithItsFile(@TempDir Path directory) throws IOException {
         Files.writeString(
                 directory.resolve("bad.yaml"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.SimulatedDesktop;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -12,6 +13,7 @@ import java.time.Duration;
 
 /** Tests the AOT cache of the node image, as on a host that has pulled it. */
 @ExtendWith(DesktopExtension.class)
+@Tag("nightly")
 class NodeImageIT {
 
     /** A tmpfs lists its files by their time of creation, which no disk's file system does. */

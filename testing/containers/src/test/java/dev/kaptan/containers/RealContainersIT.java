@@ -15,6 +15,7 @@ import dev.kaptan.testing.WebSocketProbe;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 
 @ExtendWith(DesktopExtension.class)
 @KaptanTest(containers = true, nodes = 2)
+@Tag("nightly")
 class RealContainersIT {
 
     @Test
