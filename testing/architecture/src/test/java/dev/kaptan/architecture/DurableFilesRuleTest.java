@@ -73,6 +73,7 @@ class DurableFilesRuleTest {
                     entry("ProcessTestbed", SCRATCH),
                     entry("Sandbox", SCRATCH),
                     entry("Tools", SCRATCH),
+                    entry("ChartArchive", SCRATCH),
                     entry("Kustomizations", SCRATCH),
                     entry("SeccompProfileFiles", SCRATCH),
                     entry("ManifestsOptionHandler", RUNTIME),
