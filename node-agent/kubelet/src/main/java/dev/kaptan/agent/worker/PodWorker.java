@@ -19,6 +19,7 @@ import dev.kaptan.helpers.time.Backoff;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -226,7 +227,11 @@ final class PodWorker {
                     "Failed to sync pod {}, retrying in {}: {}",
                     uid,
                     retry,
-                    e instanceof Error ? e.toString() : FailureMessage.of(e));
+                    switch (e) {
+                        case Error error -> error.toString();
+                        case KubernetesClientException rejected -> FailureMessage.of(rejected);
+                        default -> e.getMessage();
+                    });
             LOG.debug("pod {}", uid, e);
             errors.failed(uid, () -> lastKnown, e);
             var nextSync = context.clock().instant().plus(retry);
