@@ -175,8 +175,9 @@ class VolumeSnapshotsTest {
                 .delete();
         await("it is gone", () -> found("VolumeSnapshot", "default", "nightly"), Objects::isNull);
         assertThat(found("VolumeSnapshotContent", null, content)).isNull();
-        try (var left = Files.list(place.resolveSibling("../snapshots").normalize())) {
-            assertThat(left.filter(each -> !each.endsWith(".unfinished"))).isEmpty();
+        try (var left = Files.walk(place.resolveSibling("../snapshots").normalize())) {
+            assertThat(left.map(each -> each.getFileName().toString()))
+                    .isSubsetOf("snapshots", ".unfinished", ".scratch");
         }
     }
 
