@@ -42,6 +42,7 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
@@ -270,6 +271,28 @@ class ProxyTest {
             // response.
             assertThat(head()).startsWith("POST /no");
         }
+    }
+
+    /** A client whose upload fails may discard the response. */
+    @Test
+    void anEarlyResponseDoesNotEndTheUpload() throws Exception {
+        var uploaded = new CountDownLatch(1);
+        serve(
+                "/early",
+                (in, out) -> {
+                    write(out, "HTTP/1.1 413 Too Large\r\nContent-Length: 6\r\n\r\nenough");
+                    uploaded.await();
+                });
+
+        try {
+            assertThat(
+                            new RawHttpsClient(gateway, "CN=admin,O=system:masters")
+                                    .upload(PROXY + "/early", 32 << 20))
+                    .isEqualTo(32 << 20);
+        } finally {
+            uploaded.countDown();
+        }
+        assertThat(head()).startsWith("POST /early");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * Forwards a client's request body to a backend in the background, because the backend may respond
@@ -19,12 +20,29 @@ final class RequestBodyForwarder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBodyForwarder.class);
     private static final int BUFFER_BYTES = 16 * 1024;
 
+    private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
+
+    private final Exchange exchange;
     private final BackendConnection node;
     private final Thread copying;
+    private volatile boolean backendFailed;
 
-    private RequestBodyForwarder(BackendConnection node, Thread copying) {
+    private RequestBodyForwarder(Exchange exchange, BackendConnection node) throws IOException {
+        this.exchange = exchange;
         this.node = node;
-        this.copying = copying;
+        var in = exchange.in();
+        var out = node.out();
+        boolean chunked = isChunked(exchange);
+        copying =
+                Thread.ofVirtual()
+                        .name("proxy-body")
+                        .unstarted(() -> {
+                            try {
+                                copy(in, out, chunked);
+                            } catch (IOException e) {
+                                LOG.debug("A request body was only partially forwarded", e);
+                            }
+                        });
     }
 
     /** Returns whether the request body has no known length and must be sent chunked. */
@@ -35,34 +53,21 @@ final class RequestBodyForwarder implements AutoCloseable {
 
     static RequestBodyForwarder start(Exchange exchange, BackendConnection node)
             throws IOException {
-        var in = exchange.in();
-        var out = node.out();
-        boolean chunked = isChunked(exchange);
-        var copying =
-                Thread.ofVirtual()
-                        .name("proxy-body")
-                        .start(() -> {
-                            try {
-                                copy(in, out, chunked);
-                            } catch (IOException e) {
-                                LOG.debug("A request body was only partially forwarded", e);
-                            }
-                        });
-        return new RequestBodyForwarder(node, copying);
+        var forwarder = new RequestBodyForwarder(exchange, node);
+        forwarder.copying.start();
+        return forwarder;
     }
 
-    private static void copy(InputStream in, OutputStream out, boolean chunked) throws IOException {
+    private void copy(InputStream in, OutputStream out, boolean chunked) throws IOException {
         var buffer = new byte[BUFFER_BYTES];
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
             if (read > 0) {
-                if (chunked) {
-                    out.write(ascii(Integer.toHexString(read) + "\r\n"));
+                try {
+                    write(out, buffer, read, chunked);
+                } catch (IOException e) {
+                    backendFailed = true;
+                    throw e;
                 }
-                out.write(buffer, 0, read);
-                if (chunked) {
-                    out.write(ascii("\r\n"));
-                }
-                out.flush();
             }
         }
         if (chunked) {
@@ -71,21 +76,39 @@ final class RequestBodyForwarder implements AutoCloseable {
         }
     }
 
+    private static void write(OutputStream out, byte[] buffer, int length, boolean chunked)
+            throws IOException {
+        if (chunked) {
+            out.write(ascii(Integer.toHexString(length) + "\r\n"));
+        }
+        out.write(buffer, 0, length);
+        if (chunked) {
+            out.write(ascii("\r\n"));
+        }
+        out.flush();
+    }
+
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /**
      * Stops forwarding and closes the backend connection, because a backend that has responded may
-     * not read the rest of the body.
+     * not read the rest of the body. The transport discards that rest, unless the client has
+     * paused: an interrupted read fails the body.
      */
     @Override
-    public void close() {
+    public void close() throws IOException {
         node.close();
-        copying.interrupt();
         try {
-            copying.join();
+            if (!copying.join(READ_TIMEOUT)) {
+                copying.interrupt();
+                copying.join();
+            } else if (backendFailed) {
+                exchange.abandonBody();
+            }
         } catch (InterruptedException e) {
+            copying.interrupt();
             Thread.currentThread().interrupt();
         }
     }
