@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 
 /**
  * The constant pool of a class file (JVMS 4.4). The JDK's own parser needs Java 24, and the API
@@ -19,6 +20,9 @@ final class ConstantPool {
     private static final int DOUBLE = 6;
     private static final int CLASS = 7;
     private static final int METHOD = 10;
+    private static final int NAME_AND_TYPE = 12;
+    private static final byte INVOKEVIRTUAL = (byte) 0xb6;
+    private static final byte INVOKESTATIC = (byte) 0xb8;
 
     private final ByteBuffer file;
 
@@ -39,7 +43,7 @@ final class ConstantPool {
                         case UTF8 -> 3 + file.getChar(at + 1);
                         case CLASS, 8, 16, 19, 20 -> 3;
                         case 15 -> 4;
-                        case 3, 4, 9, METHOD, 11, 12, 17, 18 -> 5;
+                        case 3, 4, 9, METHOD, 11, NAME_AND_TYPE, 17, 18 -> 5;
                         case LONG, DOUBLE -> 9;
                         default -> throw new IOException("unknown constant pool tag " + tag);
                     };
@@ -62,33 +66,78 @@ final class ConstantPool {
 
     boolean refersTo(Class<?> type) {
         for (int at : offsets) {
-            if (hasTag(at, CLASS) && names(at, type)) {
+            if (hasTag(at, CLASS) && names(at, type.getName())) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns the class file, with the calls of a static method going to another class's. */
-    byte[] redirect(Class<?> from, String method, Class<?> to) throws IOException {
-        var bytes = ByteBuffer.wrap(file.array().clone());
-        for (int at : offsets) {
-            if (hasTag(at, METHOD)
-                    && names(entry(at + 1), from)
-                    && text(entry(entry(at + 3) + 1)).equals(method)) {
-                bytes.putChar(at + 1, (char) (offsets.length + 1));
-            }
+    byte[] classFile() {
+        return file.array().clone();
+    }
+
+    /** Sends the calls of a static method to that of another class. */
+    ConstantPool redirectStatic(String owner, String method, String to) throws IOException {
+        return redirect(classFile(), find(owner, method), to, "");
+    }
+
+    /**
+     * Sends the one call of an instance method to a static method, which gets the instance first.
+     */
+    ConstantPool redirectVirtual(String owner, String method, String to) throws IOException {
+        int index = find(owner, method);
+        var bytes = classFile();
+        var calls =
+                IntStream.range(end, bytes.length - 2)
+                        .filter(at -> bytes[at] == INVOKEVIRTUAL && file.getChar(at + 1) == index)
+                        .toArray();
+        if (calls.length != 1) { // a further match may be no instruction
+            throw new IOException(method + " is not called exactly once");
         }
-        bytes.putChar(COUNT_OFFSET, (char) (offsets.length + 2));
+        bytes[calls[0]] = INVOKESTATIC;
+        return redirect(bytes, index, to, "L" + internal(owner) + ";");
+    }
+
+    /** Returns the index of the one reference to a method. */
+    private int find(String owner, String method) throws IOException {
+        var found =
+                IntStream.range(0, offsets.length)
+                        .filter(i ->
+                                hasTag(offsets[i], METHOD)
+                                        && names(entry(offsets[i] + 1), owner)
+                                        && text(entry(entry(offsets[i] + 3) + 1)).equals(method))
+                        .toArray();
+        if (found.length != 1) {
+            throw new IOException(
+                    found.length + " methods " + method + " of " + owner + " are in use");
+        }
+        return found[0];
+    }
+
+    /** Appends a class and a signature to the pool, and gives them to a reference to a method. */
+    private ConstantPool redirect(byte[] bytes, int index, String to, String firstParameter)
+            throws IOException {
+        int next = offsets.length;
+        int signature = entry(offsets[index] + 3);
+        ByteBuffer.wrap(bytes)
+                .putChar(COUNT_OFFSET, (char) (next + 4))
+                .putChar(offsets[index] + 1, (char) (next + 1))
+                .putChar(offsets[index] + 3, (char) (next + 3));
         var result = new ByteArrayOutputStream();
         var out = new DataOutputStream(result);
-        out.write(bytes.array(), 0, end);
+        out.write(bytes, 0, end);
         out.writeByte(UTF8);
-        out.writeUTF(internal(to.getName()));
+        out.writeUTF(internal(to));
         out.writeByte(CLASS);
-        out.writeShort(offsets.length);
-        out.write(bytes.array(), end, bytes.limit() - end);
-        return result.toByteArray();
+        out.writeShort(next);
+        out.writeByte(UTF8);
+        out.writeUTF("(" + firstParameter + text(entry(signature + 3)).substring(1));
+        out.writeByte(NAME_AND_TYPE);
+        out.writeShort(file.getChar(signature + 1));
+        out.writeShort(next + 2);
+        out.write(bytes, end, bytes.length - end);
+        return new ConstantPool(result.toByteArray());
     }
 
     private boolean hasTag(int entry, int tag) {
@@ -100,8 +149,8 @@ final class ConstantPool {
         return offsets[file.getChar(at)];
     }
 
-    private boolean names(int classEntry, Class<?> type) {
-        return text(entry(classEntry + 1)).equals(internal(type.getName()));
+    private boolean names(int classEntry, String className) {
+        return text(entry(classEntry + 1)).equals(internal(className));
     }
 
     private String text(int entry) {

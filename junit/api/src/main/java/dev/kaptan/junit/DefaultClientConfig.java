@@ -1,5 +1,6 @@
 package dev.kaptan.junit;
 
+import dev.kaptan.junit.internal.HostClusterGuard;
 import dev.kaptan.junit.internal.IsolatedRuntime;
 import dev.kaptan.junit.internal.Registration;
 
@@ -85,6 +86,8 @@ final class DefaultClientConfig {
         if (UNDO.isEmpty()) {
             FIXED.forEach((key, value) -> undo.add(set(key, value)));
             undo.add(set(NAMESPACE, "default"));
+            HostClusterGuard.setActive(true);
+            undo.add(() -> HostClusterGuard.setActive(false));
             UNDO.addAll(undo);
             redirected = true;
         }

@@ -1,15 +1,13 @@
 package dev.kaptan.junit;
 
+import dev.kaptan.junit.internal.IsolatedRuntime;
 import dev.kaptan.junit.internal.ManifestText;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +25,6 @@ final class ManifestLocator {
             List.of("META-INF/fabric8", "target/kubernetes", "build/kubernetes");
 
     private static final Pattern MANIFEST = Pattern.compile("[^/]+\\.(ya?ml|json)");
-
-    /** As in the command, whose classes the class path of a test lacks. */
-    private static final int MAX_BYTES = 32 << 20;
 
     private ManifestLocator() {}
 
@@ -93,23 +88,16 @@ final class ManifestLocator {
             }
         }
         try (var in = url.openStream()) {
-            return List.of(new ManifestText(name, text(name, in)));
+            return List.of(
+                    new ManifestText(name, IsolatedRuntime.provider().readManifest(in, name)));
         }
     }
 
     /** Reads a file as UTF-8, up to the limit of a manifest. */
     static String text(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return text(file.toString(), in);
+            return IsolatedRuntime.provider().readManifest(in, file.toString());
         }
-    }
-
-    private static String text(String name, InputStream in) throws IOException {
-        var bytes = in.readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-            throw new IOException(name + " is larger than the limit of 32 MiB");
-        }
-        return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }
 
     private static List<ManifestText> read(String name, Path path) throws IOException {

@@ -7,13 +7,18 @@ import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.r
 
 import com.sun.net.httpserver.HttpServer;
 
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.Config;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -52,8 +57,16 @@ class OwnKubeconfigTest {
 
     private static void fabric8(String origin) {
         try (var client = new KubernetesClientBuilder().build()) {
-            client.raw("/api/v1/namespaces/" + origin + "/secrets", "DELETE", "{}");
+            fabric8(client, origin);
         }
+    }
+
+    private static void fabric8(KubernetesClient client, String origin) {
+        client.raw("/api/v1/namespaces/" + origin + "/secrets", "DELETE", "{}");
+    }
+
+    private static String kubeconfig() {
+        return System.getenv("KUBECONFIG").split(File.pathSeparator, -1)[0];
     }
 
     private static void assertRejected(String origin) {
@@ -94,8 +107,7 @@ class OwnKubeconfigTest {
 
         @Test
         void reachesAServerThatItNames() throws Exception {
-            var file = System.getenv("KUBECONFIG").split(File.pathSeparator, -1)[0];
-            official(Config.fromConfig(file), "named");
+            official(Config.fromConfig(kubeconfig()), "named");
         }
     }
 
@@ -114,6 +126,7 @@ class OwnKubeconfigTest {
         void reachesItsCluster() throws Exception {
             try (var cluster = Kaptan.start()) {
                 both("started");
+                Singletons.assertRefused();
             }
         }
     }
@@ -123,17 +136,89 @@ class OwnKubeconfigTest {
         @Test
         void reachesTheDevelopersCluster() throws Exception {
             both("without-kaptan");
+            Singletons.send("singleton");
+        }
+    }
+
+    /** Initialized by the class without Kaptan. */
+    static class Singletons {
+        static final KubernetesClient FABRIC8 = new KubernetesClientBuilder().build();
+        static final io.fabric8.kubernetes.client.Config CONFIG =
+                io.fabric8.kubernetes.client.Config.autoConfigure(null);
+        static final ApiClient OFFICIAL;
+        static final ApiClient NAMED;
+
+        static {
+            try {
+                OFFICIAL = Config.defaultClient();
+                NAMED = Config.fromConfig(kubeconfig());
+            } catch (IOException e) {
+                throw new ExceptionInInitializerError(e);
+            }
+        }
+
+        static void send(String origin) throws ApiException {
+            official(OFFICIAL, origin);
+            fabric8(FABRIC8, origin);
+        }
+
+        static void assertRefused() {
+            try (var late = new KubernetesClientBuilder().withConfig(CONFIG).build()) {
+                Stream.<ThrowingCallable>of(
+                                () -> official(OFFICIAL, "refused"),
+                                () -> fabric8(FABRIC8, "refused"),
+                                () -> fabric8(late, "refused"),
+                                () -> FABRIC8.secrets().inNamespace("refused").delete(),
+                                () ->
+                                        FABRIC8.secrets()
+                                                .inNamespace("refused")
+                                                .watch(new NoWatcher()))
+                        .forEach(request ->
+                                assertThatThrownBy(request)
+                                        .hasStackTraceContaining("has not sent this request"));
+            }
+        }
+    }
+
+    private static final class NoWatcher implements Watcher<Secret> {
+        @Override
+        public void eventReceived(Action action, Secret secret) {}
+
+        @Override
+        public void onClose(WatcherException cause) {}
+    }
+
+    @KaptanTest
+    static class UsingSingletons {
+        @Test
+        void reachesOnlyTheServerThatWasNamed() throws Exception {
+            Singletons.assertRefused();
+            official(Singletons.NAMED, "named-earlier");
+        }
+    }
+
+    static class WithoutKaptanAgain {
+        @Test
+        void keepsItsClients() throws Exception {
+            Singletons.send("again");
         }
     }
 
     public static void main(String[] args) {
         var classes =
-                Stream.of(Annotated.class, WithoutKaptan.class, Explored.class, Started.class);
+                Stream.of(
+                        Annotated.class,
+                        WithoutKaptan.class,
+                        UsingSingletons.class,
+                        WithoutKaptanAgain.class,
+                        Explored.class,
+                        Started.class);
         var tests = request().selectors(classes.map(DiscoverySelectors::selectClass).toList());
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(tests.build(), listener);
         listener.getSummary().printFailuresTo(new PrintWriter(System.out, true), 10);
         assertRejected("after-the-run");
+        Singletons.assertRefused();
         System.out.println(listener.getSummary().getTestsSucceededCount() + " tests passed");
         System.exit((int) listener.getSummary().getTotalFailureCount());
     }
@@ -154,11 +239,20 @@ class OwnKubeconfigTest {
         stub.start();
         try {
             assertThat(runWithClusterAt(stub.getAddress().getPort(), home))
-                    .contains("4 tests passed");
+                    .contains("6 tests passed");
         } finally {
             stub.stop(0);
         }
-        assertThat(origins).containsExactly("named", "without-kaptan", "without-kaptan");
+        assertThat(origins)
+                .containsExactly(
+                        "named",
+                        "without-kaptan",
+                        "without-kaptan",
+                        "singleton",
+                        "singleton",
+                        "named-earlier",
+                        "again",
+                        "again");
     }
 
     private static String runWithClusterAt(int port, Path home) throws Exception {

@@ -26,6 +26,7 @@ import dev.kaptan.testcluster.node.ContainerRules;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 
 /** The entry point that kaptan-junit calls across its class loader boundary. */
@@ -127,5 +128,10 @@ public final class JunitClusterProvider implements ClusterProvider {
     @Override
     public String defaultUrl() {
         return defaultClients.url();
+    }
+
+    @Override
+    public String readManifest(InputStream in, String name) throws IOException {
+        return FileLimit.MANIFEST.readString(in, name);
     }
 }

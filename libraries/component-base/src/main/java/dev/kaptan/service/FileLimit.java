@@ -37,7 +37,7 @@ public enum FileLimit {
             requireWithin(Files.size(file), file.toString());
             return readBytes(in, file.toString());
         } catch (IOException e) {
-            throw named(e, file);
+            throw named(e, file.toString());
         }
     }
 
@@ -52,10 +52,19 @@ public enum FileLimit {
 
     /** Reads a file as UTF-8. */
     public String readString(Path file) throws FileSystemException {
+        return decode(readBytes(file), file.toString());
+    }
+
+    /** Reads a stream as UTF-8. */
+    public String readString(InputStream in, String name) throws IOException {
+        return decode(readBytes(in, name), name);
+    }
+
+    private static String decode(byte[] content, String name) throws FileSystemException {
         try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(readBytes(file))).toString();
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
         } catch (CharacterCodingException e) {
-            throw named(e, file);
+            throw named(e, name);
         }
     }
 
@@ -70,11 +79,11 @@ public enum FileLimit {
         }
     }
 
-    private static FileSystemException named(IOException failure, Path file) {
+    private static FileSystemException named(IOException failure, String file) {
         if (failure instanceof FileSystemException named) {
             return named;
         }
-        var named = new FileSystemException(file.toString(), null, FileErrors.message(failure));
+        var named = new FileSystemException(file, null, FileErrors.message(failure));
         named.initCause(failure);
         return named;
     }

@@ -9,6 +9,9 @@ public final class ClientEnvironment {
 
     private static volatile @Nullable Path kubeconfig;
 
+    /** Whether this thread has read the real environment for the client that it builds next. */
+    static final ThreadLocal<Boolean> CONSULTED = ThreadLocal.withInitial(() -> false);
+
     private ClientEnvironment() {}
 
     /** Replaces {@code KUBECONFIG}, or with null restores the real environment. */
@@ -19,6 +22,7 @@ public final class ClientEnvironment {
     /** Called in place of {@link System#getenv(String)}. */
     public static @Nullable String getenv(String name) {
         var file = kubeconfig;
+        CONSULTED.set(file == null);
         if (file != null && name.startsWith("KUBERNETES_SERVICE_")) {
             // Outside a Pod, ClientBuilder.cluster() throws the same type, and callers fall back.
             throw new IllegalStateException(

@@ -3,6 +3,7 @@ package dev.kaptan.junit.internal;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ServiceLoader;
 
 /** The entry point of the runtime, found by {@link ServiceLoader} in its class loader. */
@@ -38,4 +39,7 @@ public interface ClusterProvider {
      * {@link ClusterBackend#receiveDefaultClients} selects, and expires when that cluster ends.
      */
     String defaultUrl();
+
+    /** Reads UTF-8 up to the limit of a manifest. The name stands for the stream in an error. */
+    String readManifest(InputStream in, String name) throws IOException;
 }
