@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.identity.ForeignStoreException;
 import dev.kaptan.helpers.time.Backoff;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,23 +93,22 @@ public final class EngineStarter implements Supplier<ApiServer>, AutoCloseable {
             log.debug("The store is not reachable yet", e);
             current = new StartingApiServer("the store is not reachable: " + e.getMessage());
         } catch (ForeignStoreException e) {
-            var reason = String.valueOf(e.getMessage());
-            if (!reason.equals(lastLogged)) {
-                log.error("Not starting the engine, because {}", reason);
-                lastLogged = reason;
-            }
-            current = new StartingApiServer(reason, true);
+            refuse(String.valueOf(e.getMessage()), true, null);
         } catch (RuntimeException e) {
-            var reason = "the engine cannot start: " + e.getMessage();
-            if (!reason.equals(lastLogged)) {
-                log.error("Failed to start the engine, retrying", e);
-                lastLogged = reason;
-            }
-            current = new StartingApiServer(reason);
+            refuse("the engine cannot start: " + e.getMessage(), false, e);
         } finally {
             attempted.countDown();
         }
         return false;
+    }
+
+    /** Serves the reason in place of the engine, and logs it unless it repeats. */
+    private void refuse(String reason, boolean foreignStore, @Nullable Throwable cause) {
+        if (!reason.equals(lastLogged)) {
+            log.error("Not serving, because {}", reason, cause);
+            lastLogged = reason;
+        }
+        current = new StartingApiServer(reason, foreignStore);
     }
 
     /**
