@@ -101,6 +101,9 @@ class AddressPermissionTest {
                     nginx a.x/ from-to-www-redirect=true | nginx www.a.x/ | false
                     nginx a.x/ | nginx b.x/ server-alias=c.x,a.x | false
                     kaptan / | kaptan localhost/ | false
+                    kaptan / | kaptan a.x/ | false
+                    kaptan /shop | kaptan *.x/tool | false
+                    {defaultBackend: {service: {name: s, port: {number: 80}}}} | nginx a.x/ | false
                     kaptan /shop | kaptan /shop/cart | false
                     kaptan /shop | kaptan /other use-regex=true | false
                     {defaultBackend: {service: {name: s, port: {number: 80}}}} | kaptan /cart | false
@@ -109,7 +112,7 @@ class AddressPermissionTest {
                     kaptan a.x/ | kaptan *.x/ | true
                     kaptan *.x/ | kaptan a.b.x/ | true
                     kaptan a.x/ | kaptan / | true
-                    kaptan / | kaptan a.x/ | true
+                    {tls: [{secretName: s}], rules: [{host: a.x}]} | kaptan b.x/ | true
                     kaptan /shop | kaptan /tool | true
                     {tls: [{hosts: ['*.x']}], rules: [{host: a.x}]} | {tls: [{hosts: ['*.x']}], rules: [{host: b.x}]} | true
                     """)
@@ -144,6 +147,17 @@ class AddressPermissionTest {
                 .contains(free ? OK : "permission to create \"ingresses\" in that namespace");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a.x, true", "*.x, true", "b.x, false"})
+    void aRuleWithoutAHostLosesNothingAtAHostThatANamespaceHasBeenGiven(
+            String given, boolean free) {
+        create(TestServer.ADMIN, "shop", "Ingress", ingress("kaptan /"));
+        create(TestServer.ADMIN, "tenant", "Ingress", ingress("kaptan " + given + "/"));
+
+        assertThat(patch(TENANT, "Ingress", "", "{%s}".formatted(ingress("kaptan a.x/more"))))
+                .contains(free ? OK : "permission to create");
+    }
+
     @Test
     void theOwnerOfAHostIsNotHinderedByAnIngressThatIsNotServed() {
         create(TestServer.ADMIN, "tenant", "Ingress", ingress("kaptan a.x/"));
@@ -169,6 +183,9 @@ class AddressPermissionTest {
                     HTTPRoute any a.x | HTTPRoute own a.x | false
                     HTTPRoute any a.x | HTTPRoute later a.x | false
                     HTTPRoute any - | HTTPRoute any - {matches:[{path:{value:/a}}]} | false
+                    HTTPRoute any - | HTTPRoute any a.x | false
+                    HTTPRoute any - | ListenerSet 80 a.x | false
+                    TLSRoute tls - | TLSRoute tls a.x | false
                     TLSRoute tls *.x | TLSRoute tls a.x | false
                     HTTPRoute any a.x | ListenerSet 80 a.x | false
                     HTTPRoute any a.x | ListenerSet 80 *.x | false

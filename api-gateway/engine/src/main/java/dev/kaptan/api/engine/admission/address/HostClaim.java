@@ -45,14 +45,14 @@ record HostClaim(Host host, Kind kind, String path, String detail) {
 
         /**
          * A wildcard covers one label in an Ingress, and any number in the Gateway API. A rule
-         * without a host leaves every name to whoever wants it, except the proxy's own.
+         * without a host covers every name.
          */
         boolean covers(Host other) {
             if (!proxy.equals(other.proxy) || !sharesPort(other)) {
                 return false;
             }
             if (!name.startsWith("*.")) {
-                return name.equals(ANY) && other.name.equals("localhost");
+                return name.equals(ANY) && !other.name.equals(ANY);
             }
             var suffix = name.substring(1);
             return other.name.endsWith(suffix)
@@ -110,7 +110,7 @@ record HostClaim(Host host, Kind kind, String path, String detail) {
                         .toList();
         if (!host.isSame(other.host)) {
             return (kind == Kind.LISTENER && other.kind != Kind.LISTENER && host.covers(other.host))
-                    || (onHost.isEmpty() && other.host.covers(host));
+                    || (onHost.isEmpty() && other.host.covers(host) && other.serves(host, own));
         }
         if (host.name().equals(ANY) && other.kind == Kind.SHARED) {
             return outranks(other);
@@ -123,6 +123,21 @@ record HostClaim(Host host, Kind kind, String path, String detail) {
             return outranks(other);
         }
         return onHost.stream().noneMatch(each -> each.since.compareTo(rival.since) < 0);
+    }
+
+    /**
+     * Returns whether a claim that covers a host gets its requests. A default certificate gets
+     * none, and a rule without a host none that a wildcard matches.
+     */
+    private boolean serves(Host covered, List<Held> others) {
+        return !host.name().equals(ANY)
+                || (!path.equals(CERTIFICATE)
+                        && others.stream()
+                                .map(Held::claim)
+                                .noneMatch(each ->
+                                        each.kind != Kind.ALIAS
+                                                && !each.host.name().equals(ANY)
+                                                && each.host.covers(covered)));
     }
 
     /** An equal path counts, because headers, a canary or the age of an object decide then. */
