@@ -4,6 +4,7 @@ import dev.kaptan.agent.api.DraApiClient;
 import dev.kaptan.agent.api.StorageApiClient;
 import dev.kaptan.agent.cdi.CdiDeviceInjector;
 import dev.kaptan.agent.cdi.CdiSpecReader;
+import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.config.AgentSettings;
 import dev.kaptan.agent.csi.CsiDriversStore;
 import dev.kaptan.agent.csi.CsiMounter;
@@ -25,12 +26,17 @@ import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.service.Cleanups;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Wires the clients of the kubelet plugins: CSI drivers, DRA drivers and device plugins. */
 final class PluginParts {
+
+    private static final String CHECKPOINTS = "devices";
 
     final CsiMounter csiVolumes;
     final DraManager devices;
@@ -88,11 +94,12 @@ final class PluginParts {
                 new CdiDeviceInjector(
                         new CdiSpecReader(context.settings().cdi().specifications()),
                         () -> base.runtime.info().features());
-        var checkpoints = properties.dataDir().resolve("devices");
+        var checkpoints = properties.dataDir().resolve(CHECKPOINTS);
         devicePlugins =
                 cleanups.own(
                         new DeviceManager(
                                 checkpoints,
+                                () -> siblingCheckpoints(properties),
                                 kubelet,
                                 sockets,
                                 cdi,
@@ -101,6 +108,21 @@ final class PluginParts {
                                 clock));
         devices =
                 new DraManager(checkpoints, deviceDrivers, claims, cdi, NodeInfoCollector.bootId());
+    }
+
+    /** The nodes that share an engine have their directories side by side. */
+    private static List<Path> siblingCheckpoints(AgentProperties node) {
+        if (node.nodesOnEngine() == 1) {
+            return List.of();
+        }
+        var own = node.dataDir().toAbsolutePath();
+        try (var all = Files.list(own.resolveSibling(""))) {
+            return all.filter(each -> !each.equals(own))
+                    .map(each -> each.resolve(CHECKPOINTS))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static KubeletDirectory kubeletDirectory(AgentSettings settings) {
@@ -129,6 +151,9 @@ final class PluginParts {
                         "drivers",
                         Duration.ofSeconds(2),
                         () -> {
+                            if (base.pods.synced() && devicePlugins.syncWithSiblings()) {
+                                changed.set(true);
+                            }
                             // Only here, so that a flapping device cannot flood the API server.
                             if (changed.getAndSet(false)) {
                                 reporter.wake();

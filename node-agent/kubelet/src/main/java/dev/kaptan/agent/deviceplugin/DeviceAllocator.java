@@ -17,16 +17,23 @@ import java.util.function.Supplier;
 
 /**
  * Chooses the devices of containers. As for the scheduler, a device is free as soon as its Pod has
- * terminated or is gone, so nothing releases it. A hanging plugin blocks only its own resource.
+ * terminated or is gone. A hanging plugin blocks only its own resource.
  */
 final class DeviceAllocator {
+    /** Shared, because the nodes of a host run in one process. */
+    private static final KeyedMutex LOCKS = new KeyedMutex();
+
     private final DevicePluginRegistry registry;
     private final DeviceCheckpoint checkpoint;
     private final Supplier<List<Pod>> pods;
-    private final KeyedMutex locks = new KeyedMutex();
+    private final SiblingDevices siblings;
 
     DeviceAllocator(
-            DevicePluginRegistry registry, DeviceCheckpoint checkpoint, Supplier<List<Pod>> pods) {
+            DevicePluginRegistry registry,
+            DeviceCheckpoint checkpoint,
+            Supplier<List<Pod>> pods,
+            SiblingDevices siblings) {
+        this.siblings = siblings;
         this.registry = registry;
         this.checkpoint = checkpoint;
         this.pods = pods;
@@ -40,7 +47,7 @@ final class DeviceAllocator {
             if (count > 0
                     && !PodAccessors.isProvidedByClaim(pod, resource)
                     && ids(pod, container, resource).isEmpty()) {
-                locks.withLock(resource, () -> allocate(pod, container, resource, count));
+                LOCKS.withLock(resource, () -> allocate(pod, container, resource, count));
             }
         }
     }
@@ -85,7 +92,13 @@ final class DeviceAllocator {
                 .allocations()
                 .filter(each -> each.resource().equals(resource) && isInUse(each))
                 .forEach(each -> each.ids().forEach(free::remove));
+        free.removeAll(siblings.read().getOrDefault(resource, Set.of()));
         return free;
+    }
+
+    /** Tells the host's other nodes which devices are free again. All Pods must be known. */
+    void release() throws IOException {
+        checkpoint.retain(this::isInUse);
     }
 
     /** Returns the devices of earlier init containers that no sidecar or main container has. */

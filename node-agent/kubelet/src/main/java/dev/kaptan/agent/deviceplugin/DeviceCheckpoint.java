@@ -34,7 +34,11 @@ final class DeviceCheckpoint {
     private final Path file;
     private volatile Content content = new Content(Set.of(), List.of());
 
-    DeviceCheckpoint(Path file) {
+    static DeviceCheckpoint in(Path directory) {
+        return new DeviceCheckpoint(directory.resolve("device-plugins.checkpoint"));
+    }
+
+    private DeviceCheckpoint(Path file) {
         this.file = file;
         try {
             if (Files.exists(file)) {
@@ -78,6 +82,10 @@ final class DeviceCheckpoint {
                 new Content(
                         resources(),
                         Stream.concat(allocations().filter(inUse), Stream.of(added)).toList()));
+    }
+
+    synchronized void retain(Predicate<DeviceAllocation> inUse) throws IOException {
+        write(new Content(resources(), allocations().filter(inUse).toList()));
     }
 
     private void write(Content changed) throws IOException {

@@ -17,9 +17,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.grpc.BindableService;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -33,14 +36,18 @@ public final class DeviceManager implements AutoCloseable {
     private final DevicePluginRegistry registry;
     private final DeviceAllocator allocator;
     private final ContainerEditor editor;
+    private final SiblingDevices siblings;
     private final Cleanups servers = new Cleanups();
+    private volatile Map<String, Set<String>> usedElsewhere = Map.of();
 
     /**
      * @param directory the checkpoint directory
+     * @param siblings returns that of each other node of this host
      * @param pods all Pods of the node
      */
     public DeviceManager(
             Path directory,
+            Supplier<List<Path>> siblings,
             KubeletDirectory kubelet,
             PluginSocketClient sockets,
             CdiDeviceInjector cdi,
@@ -50,9 +57,10 @@ public final class DeviceManager implements AutoCloseable {
         this.kubelet = kubelet;
         this.pods = pods;
         this.threads = threads;
-        this.checkpoint = new DeviceCheckpoint(directory.resolve("device-plugins.checkpoint"));
+        this.checkpoint = DeviceCheckpoint.in(directory);
+        this.siblings = new SiblingDevices(siblings);
         this.registry = new DevicePluginRegistry(checkpoint, sockets, threads, clock);
-        this.allocator = new DeviceAllocator(registry, checkpoint, pods);
+        this.allocator = new DeviceAllocator(registry, checkpoint, pods, this.siblings);
         this.editor = new ContainerEditor(kubelet, cdi);
     }
 
@@ -85,7 +93,27 @@ public final class DeviceManager implements AutoCloseable {
 
     /** Sets the plugins' resources in a new status that still has the Node's previous amounts. */
     public void setCapacity(NodeStatus status) {
-        registry.setCapacity(status);
+        registry.setCapacity(status, usedElsewhere);
+    }
+
+    /**
+     * Exchanges the devices in use with the host's other nodes. Call it periodically, once all Pods
+     * of the node are known.
+     *
+     * @return whether the Node's status needs an update
+     */
+    public boolean syncWithSiblings() {
+        if (checkpoint.resources().isEmpty() && checkpoint.allocations().findAny().isEmpty()) {
+            return false;
+        }
+        try {
+            allocator.release();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var before = usedElsewhere;
+        usedElsewhere = siblings.read();
+        return !usedElsewhere.equals(before);
     }
 
     /** Allocates the devices of a new Pod. Idempotent. */

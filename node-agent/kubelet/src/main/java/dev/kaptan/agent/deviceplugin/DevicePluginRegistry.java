@@ -181,13 +181,20 @@ final class DevicePluginRegistry implements PluginHandler {
     /**
      * Forgets an expired resource only once the Node shows none of it, because a write can fail.
      */
-    void setCapacity(NodeStatus status) {
+    void setCapacity(NodeStatus status, Map<String, Set<String>> usedElsewhere) {
         var oldest = clock.instant().minus(GRACE_PERIOD);
         resources.forEach((name, state) -> {
             boolean expired = state.stopped() != null && state.stopped().isBefore(oldest);
+            var used = usedElsewhere.getOrDefault(name, Set.of());
             var reported =
                     status.getCapacity().put(name, count(expired ? List.of() : state.devices()));
-            status.getAllocatable().put(name, count(state.healthy()));
+            status.getAllocatable()
+                    .put(
+                            name,
+                            count(
+                                    state.healthy().stream()
+                                            .filter(each -> !used.contains(each.getId()))
+                                            .toList()));
             if (expired && count(List.of()).equals(reported) && resources.remove(name, state)) {
                 saveResources();
             }

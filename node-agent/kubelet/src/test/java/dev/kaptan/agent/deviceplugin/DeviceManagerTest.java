@@ -94,11 +94,23 @@ class DeviceManagerTest {
     }
 
     private DeviceManager newManager() {
+        return newManager(directory, directory.resolve("sibling"), pods);
+    }
+
+    private DeviceManager newManager(Path own, Path sibling, List<Pod> pods) {
         var cdi =
                 new CdiDeviceInjector(
                         new CdiSpecReader(List.of()), () -> Set.of(RuntimeFeature.CDI));
         var started =
-                new DeviceManager(directory, kubelet, sockets, cdi, () -> pods, threads, () -> now);
+                new DeviceManager(
+                        own,
+                        () -> List.of(sibling),
+                        kubelet,
+                        sockets,
+                        cdi,
+                        () -> pods,
+                        threads,
+                        () -> now);
         started.listen(
                 (pod, container) ->
                         List.of(new ClaimedDevice("claim", "driver", "pool", "d", List.of())),
@@ -183,6 +195,33 @@ class DeviceManagerTest {
                 TestPods.runtimeSpec(new EnvironmentVariable("OWN", "the Pod's")),
                 pod,
                 PodContainer.named(pod, "main"));
+    }
+
+    @Test
+    void theNodesOfAHostNeverHandOutTheSameDevice() throws IOException {
+        var first = manager;
+        var running = admitted(2);
+        var podsOfSibling = new CopyOnWriteArrayList<Pod>();
+        kubelet = new KubeletDirectory(directory.resolve("kubelet of the sibling"));
+        manager = newManager(directory.resolve("sibling"), directory, podsOfSibling);
+        startPlugin(GPU);
+        var waiting = pod(GPU, 2);
+        podsOfSibling.add(waiting);
+
+        assertThat(manager.admit(waiting))
+                .isEqualTo(
+                        rejected(
+                                "requested number of devices unavailable for "
+                                        + GPU
+                                        + ". Requested: 2, Available: 1"));
+        assertThat(manager.syncWithSiblings()).isTrue();
+        awaitAmounts(GPU, "1 of 3");
+
+        pods.remove(running);
+        assertThat(first.syncWithSiblings()).isFalse();
+        assertThat(manager.syncWithSiblings()).isTrue();
+        awaitAmounts(GPU, "3 of 3");
+        assertThat(manager.admit(waiting)).isEqualTo(ADMITTED);
     }
 
     @Test
