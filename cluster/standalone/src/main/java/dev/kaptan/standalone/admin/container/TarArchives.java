@@ -1,15 +1,19 @@
 package dev.kaptan.standalone.admin.container;
 
+import dev.kaptan.standalone.platform.Platform;
+
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** Packs files for a container, without their owners and modes. */
+/** Moves files into and out of a container, without their owners and modes. */
 final class TarArchives {
 
     private TarArchives() {}
@@ -34,6 +38,25 @@ final class TarArchives {
             }
         }
         return bytes.toByteArray();
+    }
+
+    /** Unpacks the files of an archive, so that only their owner can read them. */
+    static void extractPrivately(Path archive, Path directory) throws IOException {
+        var root = directory.toAbsolutePath().normalize();
+        try (var _ = Platform.current().createPrivateFiles();
+                var tar = new TarArchiveInputStream(Files.newInputStream(archive), "UTF-8")) {
+            for (TarArchiveEntry entry; (entry = tar.getNextEntry()) != null; ) {
+                var file = root.resolve(entry.getName()).normalize();
+                if (!file.startsWith(root)) {
+                    throw new IOException(entry.getName() + " is not below " + directory);
+                }
+                if (entry.isDirectory()) {
+                    Files.createDirectories(file);
+                } else { // a new file, because an earlier one would keep its mode
+                    Files.copy(tar, file, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
     }
 
     static byte[] ofEmptyFile(String name) throws IOException {
