@@ -28,6 +28,11 @@ final class ForwardingResolver implements UpstreamResolver {
     /** How long a server that did not respond is tried last. */
     private static final Duration PENALTY = Duration.ofSeconds(30);
 
+    static {
+        // dnsjava would stop with the JVM's first shutdown hook, while preStop hooks still need it.
+        System.setProperty("dnsjava.nio.register_shutdown_hook", "false");
+    }
+
     private final Supplier<DnsConfig> config;
     private final Path resolvConf;
 
