@@ -143,7 +143,10 @@ record NetworkRulesGate(
      */
     @Nullable String exposure(Pod pod, BooleanSupplier hasTable) {
         var failure = proxy.failure();
-        var cause = failure == null || hasTable.getAsBoolean() ? bypass() : failure;
+        boolean inForce =
+                failure == null
+                        || (hasTable.getAsBoolean() && policies != null && !policies.isOutdated());
+        var cause = inForce ? bypass() : failure;
         return cause != null && cache != null && cache.synced() && isolates(pod)
                 ? cause
                 : forgery(pod, UnprotectedPodStopper.runningContainers(pod));

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.testing.TestApiServer;
@@ -32,7 +34,8 @@ class FirewallReloadTest {
 
         @Override
         public String runNft(String script) throws IOException {
-            if (flushed.getAndSet(false)) {
+            // Changes succeed, so that only the check of a sync without any can find the loss.
+            if (script.startsWith("list chain") && flushed.getAndSet(false)) {
                 throw new IOException("No such file or directory");
             }
             return "";
@@ -75,9 +78,11 @@ class FirewallReloadTest {
 
             host.flushed.set(true);
 
-            // A sync with a pending change fails once. Without the rewrite, a minute would pass.
             Polling.await(Duration.ofSeconds(30))
-                    .until(() -> proxy.awaitSync() && host.programs.contains("iptables"));
+                    .until(() -> proxy.awaitSync() && !host.flushed.get());
+            // The sync that has found the loss may be a later one, which this call outlasts.
+            assertThat(proxy.awaitSync()).isTrue();
+            assertThat(host.programs).contains("iptables");
         }
     }
 }

@@ -1,17 +1,12 @@
 package dev.kaptan.agent.host;
 
+import dev.kaptan.agent.host.HelperContainer.Privileges;
+import dev.kaptan.agent.plugin.KeyedMutex;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
-import dev.kaptan.runtime.Container;
-import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.Mount;
-import dev.kaptan.runtime.PodIdentity;
-import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.SecurityContext;
-import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 import dev.kaptan.runtime.host.HostMounts;
@@ -24,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +33,11 @@ public final class HelperContainerHostAccess
         implements PrivilegedHostAccess, RootCommands, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** A volume may have millions of files. */
+    private static final Duration TREE_TIMEOUT = Duration.ofHours(1);
+
+    private static final List<String> NETWORK = List.of("NET_ADMIN", "NET_RAW");
     private static final Path SCRATCH = Path.of("/kaptan");
     private static final String HOST = "/host";
     private static final Path SYSTEMD = Path.of("/run/systemd");
@@ -53,21 +54,21 @@ public final class HelperContainerHostAccess
             exec nsenter --target="$target" --mount -- "$@"
             """;
 
-    /** The directories that hold programs and their libraries, on any distribution. */
-    private static final List<String> PROGRAM_DIRECTORIES =
-            List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc");
-
     private final ContainerRuntime runtime;
     private final @Nullable Path scratch;
     private final @Nullable Path tools;
-    private final PodIdentity identity;
+    private final String name;
 
     /**
      * The directory whose mounts and files it changes; null if it is for the network or cgroups.
      */
     private final @Nullable Path volumes;
 
-    private @Nullable String container;
+    private final HelperContainer container;
+    private final KeyedMutex confined = new KeyedMutex();
+
+    /** The containers of {@link #runDetached}, which {@link #close} leaves running. */
+    private final Map<String, HelperContainer> detached = new HashMap<>();
 
     /**
      * @param name a unique name for the cluster, since several clusters may share a container
@@ -91,7 +92,8 @@ public final class HelperContainerHostAccess
         this.tools = tools;
         this.runtime = runtime;
         this.scratch = scratch;
-        this.identity = new PodIdentity("kube-system", "host-access", "host-access-" + name);
+        this.name = name;
+        this.container = new HelperContainer(runtime, name, privileges());
     }
 
     /** Returns access to the host's cgroup files and its systemd. */
@@ -116,7 +118,30 @@ public final class HelperContainerHostAccess
 
     @Override
     public synchronized void runAsRoot(List<String> command) throws IOException {
-        var result = exec(volumes == null ? command : onHost(volumes, command));
+        require(exec(container, volumes == null ? command : onHost(volumes, command), TIMEOUT));
+    }
+
+    /** Uses a container of its own, in which nothing else is writable. */
+    @Override
+    public void runConfinedTo(Path directory, List<String> command) throws IOException {
+        var mount = Mount.readWrite(directory.toString(), directory.toString());
+        var unique = name + "-" + Sha256.hex(directory.toString()).substring(0, 12);
+        confined.withLock(
+                unique,
+                () -> {
+                    try (var own =
+                            new HelperContainer(
+                                    runtime,
+                                    unique,
+                                    new Privileges(List.of(mount), List.of(), false))) {
+                        require(exec(own, command, TREE_TIMEOUT));
+                    } catch (ContainerRuntimeException e) {
+                        throw new IOException(e.getMessage(), e);
+                    }
+                });
+    }
+
+    private static void require(ExecResult result) throws IOException {
         if (result.exitCode() != 0) {
             throw new IOException(result.text().strip());
         }
@@ -130,7 +155,7 @@ public final class HelperContainerHostAccess
                 HostMounts.isSourceOfPropagation(directory)
                         ? Files.readSymbolicLink(Path.of("/proc/self/ns/mnt")).toString()
                         : "none";
-        var pids = Stream.of(helperPid(), ProcessHandle.current().pid()).map(String::valueOf);
+        var pids = Stream.of(container.pid(), ProcessHandle.current().pid()).map(String::valueOf);
         return Stream.of(
                         Stream.of("sh", "-c", ENTER_HOST, "enter-host"),
                         pids,
@@ -138,23 +163,6 @@ public final class HelperContainerHostAccess
                         command.stream())
                 .flatMap(words -> words)
                 .toList();
-    }
-
-    private long helperPid() throws IOException {
-        try {
-            var pid = runtime.pid(ensureContainer());
-            if (pid == null) { // as after a restart of the engine
-                container = null;
-                pid = runtime.pid(ensureContainer());
-            }
-            if (pid == null) {
-                throw new IOException("the helper container has exited");
-            }
-            return pid;
-        } catch (ContainerRuntimeException e) {
-            container = null;
-            throw new IOException(e.getMessage(), e);
-        }
     }
 
     @Override
@@ -167,7 +175,8 @@ public final class HelperContainerHostAccess
         var directory = Objects.requireNonNull(scratch);
         Files.createDirectories(directory);
         Files.writeString(directory.resolve("rules"), script);
-        var result = exec(List.of("nft", "-f", SCRATCH.resolve("rules").toString()));
+        var result =
+                exec(container, List.of("nft", "-f", SCRATCH.resolve("rules").toString()), TIMEOUT);
         if (result.exitCode() != 0) {
             throw new IOException(
                     result.text()
@@ -182,7 +191,7 @@ public final class HelperContainerHostAccess
     @Override
     public synchronized @Nullable String output(List<String> command) {
         try {
-            var result = exec(command);
+            var result = exec(container, command, TIMEOUT);
             return result.exitCode() == 0 ? result.text() : null;
         } catch (IOException e) {
             return null;
@@ -191,136 +200,76 @@ public final class HelperContainerHostAccess
 
     @Override
     public synchronized void setKernelFlag(Path file, boolean on) throws IOException {
-        var result = exec(List.of("sh", "-c", "echo %d >%s%s".formatted(on ? 1 : 0, HOST, file)));
-        if (result.exitCode() != 0) {
-            throw new IOException(result.text().strip());
-        }
+        require(
+                exec(
+                        container,
+                        List.of("sh", "-c", "echo %d >%s%s".formatted(on ? 1 : 0, HOST, file)),
+                        TIMEOUT));
     }
 
-    private ExecResult exec(List<String> command) throws IOException {
+    @Override
+    public synchronized boolean runDetached(String owner, List<String> command) {
         try {
-            if (tools != null) {
-                Files.createDirectories(tools); // it is mounted now and may be populated later
-            }
-            var fetched = tools == null ? "" : new NetworkToolsFetcher(tools).bin() + ":";
-            var search = "PATH=" + fetched + "/usr/sbin:/usr/bin:/sbin:/bin";
-            return runtime.exec(
-                    ensureContainer(),
-                    Stream.concat(Stream.of("env", search), command.stream()).toList(),
-                    TIMEOUT);
-        } catch (ContainerRuntimeException e) {
-            container = null;
-            throw new IOException(e.getMessage(), e);
+            detached(owner).adopt();
+            return exec(detached(owner), command, TIMEOUT).exitCode() == 0;
+        } catch (IOException e) {
+            return false;
         }
     }
 
-    private String ensureContainer() {
-        var known = container;
-        if (known == null) {
-            close(); // removes leftovers of a crash
-            known = start();
-            container = known;
+    @Override
+    public synchronized boolean endDetached(String owner) {
+        try {
+            detached(owner).close();
+            return true;
+        } catch (ContainerRuntimeException e) {
+            return false;
         }
-        return known;
+    }
+
+    private HelperContainer detached(String owner) {
+        return detached.computeIfAbsent(
+                owner,
+                absent ->
+                        new HelperContainer(
+                                runtime, owner, new Privileges(toolsMount(), NETWORK, false)));
+    }
+
+    private ExecResult exec(HelperContainer in, List<String> command, Duration timeout)
+            throws IOException {
+        if (tools != null) {
+            Files.createDirectories(tools); // it is mounted now and may be populated later
+        }
+        var fetched = tools == null ? "" : new NetworkToolsFetcher(tools).bin() + ":";
+        var search = "PATH=" + fetched + "/usr/sbin:/usr/bin:/sbin:/bin";
+        return in.exec(Stream.concat(Stream.of("env", search), command.stream()).toList(), timeout);
     }
 
     /** systemd accepts calls on its private socket only from its own PID namespace. */
-    private String start() {
-        boolean hostPid = volumes != null || (scratch == null && Files.isDirectory(SYSTEMD));
-        var sandbox =
-                runtime.runSandbox(
-                        new SandboxSpec(
-                                identity, 0, null, true, hostPid, false, false, false, List.of(),
-                                null, Map.of(), Map.of(), null, false));
-        var reference = BuiltInImage.PAUSE.reference();
-        var image = runtime.image(reference);
-        if (image == null) {
-            throw ContainerRuntimeException.of(
-                    ContainerRuntimeException.Kind.IMAGE_NOT_FOUND,
-                    "the image " + reference + " is missing");
-        }
-        var id =
-                runtime.createContainer(
-                        sandbox,
-                        new ContainerSpec(
-                                identity,
-                                "host",
-                                0,
-                                image.id(),
-                                reference,
-                                null,
-                                null,
-                                List.of(),
-                                null,
-                                mounts(),
-                                ContainerResources.bestEffort(),
-                                security(),
-                                false,
-                                false,
-                                false,
-                                null,
-                                Map.of(),
-                                null,
-                                List.of()));
-        runtime.startContainer(id);
-        return id;
-    }
-
-    /** The engine's AppArmor profile forbids mounts. */
-    private SecurityContext security() {
-        var capabilities =
-                volumes != null
-                        ? List.of("SYS_ADMIN", "SYS_CHROOT", "SYS_PTRACE")
-                        : List.of("NET_ADMIN", "NET_RAW");
-        return new SecurityContext(
-                0L,
-                0L,
-                List.of(),
-                false,
-                false,
-                capabilities,
-                List.of(),
-                false,
-                null,
-                volumes != null ? "unconfined" : null,
-                null,
-                false,
-                false);
-    }
-
-    private List<Mount> mounts() {
-        var mounts = new ArrayList<Mount>();
-        PROGRAM_DIRECTORIES.stream()
-                .filter(directory -> Files.exists(Path.of(directory)))
-                .forEach(directory -> mounts.add(Mount.readOnly(directory, directory)));
-        if (tools != null) {
-            mounts.add(Mount.readOnly(tools.toString(), tools.toString()));
-        }
+    private Privileges privileges() {
+        var mounts = new ArrayList<>(toolsMount());
         mounts.add(Mount.readWrite("/proc", HOST + "/proc"));
         mounts.add(Mount.readWrite("/sys", HOST + "/sys"));
+        boolean systemd = scratch == null && Files.isDirectory(SYSTEMD);
         if (scratch != null) {
             mounts.add(Mount.readOnly(scratch.toString(), SCRATCH.toString()));
-        } else if (Files.isDirectory(SYSTEMD)) {
+        } else if (systemd) {
             mounts.add(Mount.readOnly(SYSTEMD.toString(), SYSTEMD.toString()));
         }
-        return mounts;
+        return volumes == null
+                ? new Privileges(mounts, NETWORK, systemd)
+                : new Privileges(mounts, List.of("SYS_ADMIN", "SYS_CHROOT", "SYS_PTRACE"), true);
+    }
+
+    private List<Mount> toolsMount() {
+        return tools == null
+                ? List.of()
+                : List.of(Mount.readOnly(tools.toString(), tools.toString()));
     }
 
     /** Removes the helper container. Running another program starts a new one. */
     @Override
     public synchronized void close() {
-        container = null;
-        for (Container each : runtime.containers()) {
-            if (each.pod().equals(identity)) {
-                runtime.stopContainer(each.id(), Duration.ZERO);
-                runtime.removeContainer(each.id());
-            }
-        }
-        for (var sandbox : runtime.sandboxes()) {
-            if (sandbox.pod().equals(identity)) {
-                runtime.stopSandbox(sandbox.id());
-                runtime.removeSandbox(sandbox.id());
-            }
-        }
+        container.close();
     }
 }

@@ -40,11 +40,7 @@ record FsGroupPermissions(int gid) {
      */
     void grantReadRecursively(Path root, @Nullable RootCommands helper) throws IOException {
         if (helper != null) {
-            run(
-                    helper,
-                    "chgrp -hR $1 \"$2\" && chmod -R ug+r \"$2\" && find \"$2\" -type d -exec chmod"
-                            + " ug+x,g+s {} +",
-                    root);
+            run(helper, recursively("r"), root);
             return;
         }
         var paths = new ArrayList<Path>();
@@ -65,9 +61,17 @@ record FsGroupPermissions(int gid) {
         }
     }
 
+    private static String recursively(String access) {
+        return "chgrp -hR $1 \"$2\" && chmod -R ug+%s \"$2\" && find \"$2\" -type d -exec chmod ug+x,g+s {} +"
+                .formatted(access);
+    }
+
     private void run(RootCommands helper, String script, Path path) throws IOException {
-        helper.runAsRoot(
-                List.of("sh", "-c", script, "fsGroup", Integer.toString(gid), path.toString()));
+        helper.runAsRoot(command(script, path));
+    }
+
+    private List<String> command(String script, Path path) {
+        return List.of("sh", "-c", script, "fsGroup", Integer.toString(gid), path.toString());
     }
 
     private void grantWrite(Path path) throws IOException {
@@ -77,7 +81,12 @@ record FsGroupPermissions(int gid) {
     /**
      * Grants the group write access to a tree, without following symlinks. Slow for large trees.
      */
-    void grantWriteRecursively(Path root) throws IOException {
+    void grantWriteRecursively(Path root, @Nullable RootCommands helper) throws IOException {
+        if (helper != null) {
+            var real = root.toRealPath();
+            helper.runConfinedTo(real, command(recursively("rw"), real));
+            return;
+        }
 
         try (var walk = new TreeWalk()) {
             grantAndEnter(root, walk);

@@ -2,8 +2,11 @@ package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.volume.PersistentVolumePlugin.BoundClaim;
+import dev.kaptan.runtime.cgroup.RootCommands;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +16,8 @@ import java.nio.file.Path;
  * Handles {@code local} PersistentVolumes: a directory on this node, as used by the {@code
  * standard} StorageClass, or a block device.
  */
-record LocalPersistentVolumePlugin(NodeMounts mounts) implements PersistentVolumePlugin {
+record LocalPersistentVolumePlugin(NodeMounts mounts, @Nullable RootCommands helper)
+        implements PersistentVolumePlugin {
 
     @Override
     public boolean handles(PersistentVolumeSpec spec) {
@@ -41,7 +45,7 @@ record LocalPersistentVolumePlugin(NodeMounts mounts) implements PersistentVolum
             }
             return path;
         }
-        var group = FsGroupOwnershipChanger.of(claimed.pod());
+        var group = FsGroupOwnershipChanger.of(claimed.pod(), helper);
         if (group != null && !claimed.readOnly() && !mounts.isReadOnly(path)) {
             group.apply(path);
         }

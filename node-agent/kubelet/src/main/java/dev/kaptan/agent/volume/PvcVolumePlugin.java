@@ -47,7 +47,7 @@ final class PvcVolumePlugin implements VolumePlugin {
                 List.of(
                         new CsiPersistentVolumePlugin(drivers),
                         new NfsPersistentVolumePlugin(directories),
-                        new LocalPersistentVolumePlugin(directories.mounts()),
+                        new LocalPersistentVolumePlugin(directories.mounts(), directories.helper()),
                         new HostPathPersistentVolumePlugin(directories.mounts()));
     }
 

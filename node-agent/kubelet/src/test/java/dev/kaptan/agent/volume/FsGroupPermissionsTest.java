@@ -2,6 +2,7 @@ package dev.kaptan.agent.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 @EnabledOnOs(OS.LINUX)
 class FsGroupPermissionsTest {
@@ -27,13 +30,40 @@ class FsGroupPermissionsTest {
     }
 
     @Test
+    void anAgentWithoutRootConfinesItsHelperToTheVolume() throws IOException {
+        shell("mkdir -m 700 data; install -m 600 /dev/null data/file");
+        var confined = new ArrayList<Path>();
+        var helper =
+                new RootCommands() {
+                    @Override
+                    public void runAsRoot(List<String> command) {
+                        throw new AssertionError(
+                                "a symlink could lead this command to the host's files");
+                    }
+
+                    @Override
+                    public void runConfinedTo(Path directory, List<String> command)
+                            throws IOException {
+                        confined.add(directory);
+                        RootCommands.DIRECT.runAsRoot(command);
+                    }
+                };
+
+        new FsGroupPermissions((Integer) Files.getAttribute(volume, "unix:gid"))
+                .grantWriteRecursively(volume, helper);
+
+        assertThat(confined).containsExactly(volume.toRealPath());
+        assertThat(shell("stat -c %a data data/file").lines()).containsExactly("2770", "660");
+    }
+
+    @Test
     void reachesAFileBeyondPathMax() throws IOException {
         shell(
                 "p=$(printf '%050d/' $(seq 50)); mkdir -p a/$p b/$p; install -m 600 /dev/null"
                         + " a/${p}file; mv a b/$p");
         try {
             new FsGroupPermissions((Integer) Files.getAttribute(volume, "unix:gid"))
-                    .grantWriteRecursively(volume);
+                    .grantWriteRecursively(volume, null);
 
             assertThat(shell("find . -name file -printf %m")).isEqualTo("660");
         } finally {

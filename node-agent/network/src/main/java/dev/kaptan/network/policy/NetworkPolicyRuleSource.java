@@ -87,6 +87,11 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     /** The results of {@link #allows} since the last change. Written only under the lock. */
     private final Map<PodPort, Boolean> proxyVerdicts = new ConcurrentHashMap<>();
 
+    /** The claims that the kernel has, and those that differ from them, by owner. */
+    private final Map<String, List<NftElementClaim>> written = new HashMap<>();
+
+    private final Map<String, List<NftElementClaim>> unwritten = new HashMap<>();
+
     private volatile Runnable wake = () -> {};
 
     /** False until the planner has the policies that existed when the agent started. */
@@ -302,7 +307,26 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
             policyInformers = null;
             planner = new PolicyPlanner(dnsAddresses, proxyAddress);
         }
+        changes.forEach((owner, claims) -> {
+            if (claims.equals(written.getOrDefault(owner, List.of()))) {
+                unwritten.remove(owner);
+            } else {
+                unwritten.put(owner, claims);
+            }
+        });
         return changes;
+    }
+
+    @Override
+    public synchronized void afterWrite(Set<String> bridges) {
+        unwritten.forEach((owner, claims) ->
+                written.compute(owner, (_, _) -> claims.isEmpty() ? null : claims));
+        unwritten.clear();
+    }
+
+    /** Returns whether the rules that the kernel has may allow what the policies no longer do. */
+    public synchronized boolean isOutdated() {
+        return !unwritten.isEmpty();
     }
 
     /**

@@ -148,6 +148,13 @@ final class DesiredNftRules {
         return all == null ? List.of() : all.firstEntry().getValue().elements();
     }
 
+    List<String> keysOf(String set) {
+        return desired.keySet().stream()
+                .filter(each -> each.set().equals(set))
+                .map(ElementKey::key)
+                .toList();
+    }
+
     private static List<NftElement> elements(@Nullable NftElementClaim claim) {
         return claim == null ? List.of() : claim.elements();
     }

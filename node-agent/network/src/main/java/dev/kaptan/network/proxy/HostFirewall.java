@@ -5,10 +5,13 @@ import dev.kaptan.helpers.net.IpFamily;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lets the cluster's traffic of one IP family pass the host's firewalls (ADR 106). A packet must be
@@ -49,9 +52,10 @@ public record HostFirewall(PrivilegedHostAccess host, String table, String podNe
     /**
      * Adds the rules that are missing.
      *
+     * @param ports the keys of {@link HostFirewallPorts#PORTS}
      * @return what the user must do about a firewall that cannot be changed, or null
      */
-    @Nullable String open() throws InterruptedException {
+    @Nullable String open(Collection<String> ports) throws InterruptedException {
         servicesRule().install();
         var opened = new HashSet<Chain>();
         for (var name : IPTABLES_CHAINS) {
@@ -62,12 +66,35 @@ public record HostFirewall(PrivilegedHostAccess host, String table, String podNe
         String problem = null;
         for (var chain : foreignChains()) {
             if (!opened.contains(chain) && !open(chain) && !namesPodNetwork(chain)) {
-                problem =
-                        "the nftables table %s %s cannot be changed. Allow %s there; for firewalld, run firewall-cmd --permanent --zone=trusted --add-source=%3$s && firewall-cmd --reload"
-                                .formatted(chain.family(), chain.table(), podNetwork);
+                problem = advice(chain, ports);
             }
         }
         return problem;
+    }
+
+    /**
+     * firewalld accepts the connections that DNAT has redirected, such as those to Services and
+     * DNS. For a policy, {@code ANY} is every zone but not the host.
+     */
+    private String advice(Chain chain, Collection<String> ports) {
+        var own =
+                ports.stream()
+                        .map(key -> key.replaceFirst("(\\w+) \\. (\\d+)", " --add-port=$2/$1"))
+                        .sorted()
+                        .collect(Collectors.joining());
+        var commands =
+                Stream.of(
+                                "--new-zone=kaptan",
+                                "--zone=kaptan --add-source=" + podNetwork,
+                                "--zone=kaptan" + own,
+                                "--new-policy=kaptan-pods",
+                                "--policy=kaptan-pods --add-ingress-zone=kaptan",
+                                "--policy=kaptan-pods --add-egress-zone=ANY",
+                                "--policy=kaptan-pods --set-target=ACCEPT")
+                        .map(options -> "firewall-cmd --permanent " + options + "; ")
+                        .collect(Collectors.joining());
+        return "the nftables table %s %s cannot be changed. There, forward the traffic from %s, and let it reach only the cluster's ports of this host; for firewalld, run %sfirewall-cmd --reload"
+                .formatted(chain.family(), chain.table(), podNetwork, commands);
     }
 
     /**

@@ -67,6 +67,13 @@ final class HostListeningPorts {
         }
     }
 
+    /** Returns whether a socket of the last {@link #read} has a port at a wildcard address. */
+    boolean hasAtAllAddresses(HostPort port) {
+        return WILDCARDS.stream()
+                .anyMatch(any ->
+                        lastRead.contains(new HostPort(any, port.protocol(), port.number())));
+    }
+
     /** Returns whether a socket has opened or closed since the last {@link #read}. */
     boolean hasChanged() {
         return !sockets().equals(lastRead);

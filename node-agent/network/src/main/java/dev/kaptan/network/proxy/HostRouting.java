@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Keeps the host's routes and its firewall open for the traffic of one service proxy. */
@@ -49,7 +50,7 @@ final class HostRouting {
      * Installs what is missing or due. Call it once the rules are written, and from the same thread
      * as {@link #invalidate}.
      */
-    void ensure() throws IOException, InterruptedException {
+    void ensure(Supplier<List<String>> openPorts) throws IOException, InterruptedException {
         if (!installed && settings.family() == IpFamily.IPV4 && Rootless.isEntered()) {
             // For node ports at 127.0.0.1. No firewall removes the rules of this network (ADR 134).
             host.setKernelFlag(ROUTE_LOCALNET, true);
@@ -62,7 +63,7 @@ final class HostRouting {
             }
         }
         if (!installed || System.nanoTime() - lastFirewallCheck >= FIREWALL_PERIOD.toNanos()) {
-            firewallProblem = firewall.open();
+            firewallProblem = firewall.open(openPorts.get());
             lastFirewallCheck = System.nanoTime();
             installed = true;
         }

@@ -25,6 +25,16 @@ public interface PrivilegedHostAccess {
         return output(command) != null;
     }
 
+    /** Like {@link #run}, but the processes that the command leaves behind outlive this one. */
+    default boolean runDetached(String owner, List<String> command) throws InterruptedException {
+        return run(command);
+    }
+
+    /** Removes whatever {@link #runDetached} has needed for an owner. Returns whether it could. */
+    default boolean endDetached(String owner) {
+        return true;
+    }
+
     /** Writes 1 or 0 to a file under {@code /proc/sys} or {@code /sys}. */
     void setKernelFlag(Path file, boolean on) throws IOException, InterruptedException;
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ final class RelayedServices {
     private final List<IpPrefix> internal;
     private final Map<HostPort, Runnable> open = new HashMap<>();
     private volatile Map<HostPort, Route> routes = Map.of();
+    private Set<HostPort> taken = Set.of();
     private volatile boolean serving;
     private @Nullable ServiceRelay relay;
 
@@ -49,12 +51,37 @@ final class RelayedServices {
         relay = with;
     }
 
-    /** Serves exactly these ports, if it is enabled. One that is taken is tried again. */
-    synchronized void sync(Supplier<List<ServicePortInfo>> ports) throws InterruptedException {
+    /**
+     * Serves exactly these ports, if it is enabled. One that is taken is tried again.
+     *
+     * @param atAllAddresses tests whether a program of the host has a port at a wildcard address
+     */
+    synchronized void sync(
+            Supplier<List<ServicePortInfo>> ports, Predicate<HostPort> atAllAddresses)
+            throws InterruptedException {
         if (relay != null && (serving || localRoutes.makeLocal())) {
-            serve(relay, plan(ports.get()));
+            var desired = plan(ports.get());
+            close(
+                    desired.keySet().stream()
+                            .filter(port ->
+                                    !settings.listenAddresses().contains(port.address())
+                                            && !open.containsKey(port))
+                            .filter(atAllAddresses)
+                            .collect(Collectors.toSet()));
+            serve(relay, desired);
             serving = true;
         }
+    }
+
+    /** That program would get the Service's traffic. A route cannot tell ports apart. */
+    private void close(Set<HostPort> ports) throws InterruptedException {
+        taken = ports;
+        localRoutes.prohibit(ports.stream().map(HostPort::address).collect(Collectors.toSet()));
+    }
+
+    /** Returns the ports for which the address of a Service is closed. */
+    synchronized Set<HostPort> taken() {
+        return taken;
     }
 
     private void serve(ServiceRelay relay, Map<HostPort, Route> desired) {
@@ -140,6 +167,7 @@ final class RelayedServices {
     synchronized void disable() {
         relay = null;
         serving = false;
+        taken = Set.of();
         open.values().forEach(Runnable::run);
         open.clear();
     }

@@ -128,7 +128,9 @@ public final class ReloadGuard implements NftRuleSource {
     /** Ends the owner, if there is one. Returns whether its table is gone. */
     static boolean remove(PrivilegedHostAccess host, String serviceTable, IpFamily family)
             throws InterruptedException {
-        return host.run(List.of("sh", "-c", FUNCTIONS + "end", "sh", table(serviceTable, family)));
+        var table = table(serviceTable, family);
+        return host.endDetached(table)
+                && host.run(List.of("sh", "-c", FUNCTIONS + "end", "sh", table));
     }
 
     private static String table(String serviceTable, IpFamily family) {
@@ -179,7 +181,8 @@ public final class ReloadGuard implements NftRuleSource {
         var version = "rules %08x".formatted(rules.hashCode());
         mayExist = true;
         failed =
-                !host.run(
+                !host.runDetached(
+                        table,
                         List.of(
                                 "sh",
                                 "-c",

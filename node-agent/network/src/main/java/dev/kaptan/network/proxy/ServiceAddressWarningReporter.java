@@ -65,11 +65,13 @@ final class ServiceAddressWarningReporter {
      * Emits the warning Events for all Services.
      *
      * @param listening the sockets of host processes, from {@link HostListeningPorts#read}
+     * @param unrelayed the ports for which the relay has closed an address
      * @param refusals the ports of the host that Ingresses and Gateways do not get
      */
     void report(
             DesiredNftRules rules,
             Set<String> listening,
+            Set<HostPort> unrelayed,
             List<HostPortAllocator.Refusal> refusals) {
         eventCounts.clear();
         oversized.forEach((key, warnings) -> {
@@ -106,6 +108,15 @@ final class ServiceAddressWarningReporter {
                             "%s is not routed to this Service: another program listens there"
                                     .formatted(describe(key)));
                 }
+            }
+        }
+        for (var port : unrelayed) {
+            var holder = rules.holder(port.key());
+            if (holder != null) {
+                report(
+                        holder,
+                        "%s is closed: without nftables, the program that has %s port %d of the host would get this Service's traffic"
+                                .formatted(port.address(), port.protocol(), port.number()));
             }
         }
         warningEvents.endSync();

@@ -6,7 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Adds routes for the Service CIDRs, so that host processes can reach Services on a host without a
@@ -27,6 +29,7 @@ final class ServiceCidrRouteInstaller {
     private final PrivilegedHostAccess host;
     private final List<String> networks;
     private final List<String> nextHop;
+    private final Set<String> prohibited = new HashSet<>();
 
     ServiceCidrRouteInstaller(PrivilegedHostAccess host, String podNetwork, List<String> networks) {
         this.host = host;
@@ -61,9 +64,42 @@ final class ServiceCidrRouteInstaller {
         return true;
     }
 
+    /** Refuses all traffic to exactly these addresses of the local ranges. */
+    void prohibit(Set<String> addresses) throws InterruptedException {
+        for (var address : Set.copyOf(prohibited)) {
+            if (!addresses.contains(address) && setProhibited("delete", address)) {
+                prohibited.remove(address);
+            }
+        }
+        for (var address : addresses) {
+            if (!prohibited.contains(address) && setProhibited("replace", address)) {
+                prohibited.add(address);
+            }
+        }
+    }
+
+    private boolean setProhibited(String action, String address) throws InterruptedException {
+        return host.run(List.of("ip", "route", action, "prohibit", address, "table", "local"));
+    }
+
+    /** Also ends the {@link #prohibit} of an earlier agent. */
     private boolean setLocal(String action, String network) throws InterruptedException {
-        return IpFamily.of(network) == IpFamily.IPV4
-                && host.run(List.of("ip", "route", action, "local", network, "dev", "lo"));
+        if (IpFamily.of(network) != IpFamily.IPV4
+                || !host.run(List.of("ip", "route", action, "local", network, "dev", "lo"))) {
+            return false;
+        }
+        host.run(
+                List.of(
+                        "ip",
+                        "route",
+                        "flush",
+                        "table",
+                        "local",
+                        "type",
+                        "prohibit",
+                        "root",
+                        network));
+        return true;
     }
 
     private boolean isRouted(String address) throws InterruptedException {

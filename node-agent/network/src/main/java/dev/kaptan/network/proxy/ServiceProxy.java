@@ -271,7 +271,8 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             changedHostPorts.remove(uid, claims);
         });
         rules.replace("/machine", HostListeningPorts.claims(listening));
-        addressWarnings.report(rules.desiredRules(), listening, allocation.refusals());
+        addressWarnings.report(
+                rules.desiredRules(), listening, relayed.taken(), allocation.refusals());
         bridge.prepare(settings);
         rules.replace("/bridges", bridge.claims(settings));
         if (tableLost.getAndSet(false)) {
@@ -284,10 +285,10 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
             extraRules.afterWrite(bridge.names());
             rulesWritten = true;
             relayed.disable(); // for good, because the rules stay in force if a later write fails
-            routing.ensure();
+            routing.ensure(() -> rules.desiredRules().keysOf(HostFirewallPorts.PORTS));
             lastFailure = "";
         } catch (IOException e) {
-            relayed.sync(this::allPorts);
+            relayed.sync(this::allPorts, listeningPorts::hasAtAllAddresses);
             logFailureOnce(String.valueOf(e.getMessage()));
             rulesWritten = false;
             return ReconcileResult.retry();
@@ -361,7 +362,7 @@ public final class ServiceProxy implements HostProxyRegistry, AutoCloseable {
         if (rulesWritten && routing.detectChange()) {
             controller.queue().add(SyncKey.RULES);
         }
-        if ((!onHost.isEmpty() || ports.hostPorts().hasPodPorts())
+        if ((!onHost.isEmpty() || relayed.isServing() || ports.hostPorts().hasPodPorts())
                 && (ports.hostPorts().releaseRedirected() || listeningPorts.hasChanged())) {
             controller.queue().add(SyncKey.RULES);
         }

@@ -424,8 +424,8 @@ class ChangingServicesTest {
                 .isEqualTo(EchoClient.TIME_OUT);
 
         testNetwork.node.call(() -> {
-            firewall.open();
-            firewall.open();
+            firewall.open(List.of());
+            firewall.open(List.of());
             return null;
         });
         assertThat(client.request("tcp", TestNetwork.NODE, 30001)).startsWith("p1");

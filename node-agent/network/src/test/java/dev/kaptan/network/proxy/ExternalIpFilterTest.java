@@ -63,8 +63,8 @@ class ExternalIpFilterTest {
                                 InstantSource.system()),
                         (namespace, name) -> service);
         addressWarnings.setRejectedAddresses(new ObjectKey("a", "b"), thousands("10.96"));
-        addressWarnings.report(new DesiredNftRules(), Set.of(), List.of());
-        addressWarnings.report(new DesiredNftRules(), Set.of(), List.of());
+        addressWarnings.report(new DesiredNftRules(), Set.of(), Set.of(), List.of());
+        addressWarnings.report(new DesiredNftRules(), Set.of(), Set.of(), List.of());
         assertThat(reported).hasSize(ServiceAddressWarningReporter.MAX_EVENTS_PER_SERVICE);
     }
 }

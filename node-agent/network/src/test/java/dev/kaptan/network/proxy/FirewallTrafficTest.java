@@ -78,6 +78,10 @@ class FirewallTrafficTest {
         return new HostFirewall(HOST, "kaptan", family.of(PODS));
     }
 
+    private String openFirewall() throws Exception {
+        return network.node.call(() -> firewall().open(List.of("tcp . 6443", "udp . 8472")));
+    }
+
     private static String ruleset() throws Exception {
         return network.node.call(
                 () -> HOST.output(List.of("nft", "--stateless", "list", "ruleset")));
@@ -120,9 +124,9 @@ class FirewallTrafficTest {
         assertThat(request(new EchoClient(network.pod, null, 100), TestNetwork.BRIDGE))
                 .isEqualTo(EchoClient.TIME_OUT);
 
-        assertThat(network.node.call(firewall()::open)).isNull();
+        assertThat(openFirewall()).isNull();
         var opened = ruleset();
-        network.node.call(firewall()::open);
+        openFirewall();
 
         assertThat(ruleset()).isEqualTo(opened);
         assertThat(request(pod, TestNetwork.BRIDGE)).startsWith("n1");
@@ -154,7 +158,7 @@ class FirewallTrafficTest {
                 nft 'add table inet other; add chain inet other in { type filter hook input priority 0; tcp dport 22 drop; }'
                 """);
 
-        network.node.call(firewall()::open);
+        openFirewall();
 
         assertThat(network.node.call(() -> HOST.runNft("list table inet other")))
                 .doesNotContain("mark");
@@ -175,15 +179,18 @@ class FirewallTrafficTest {
             commands.flush();
             Polling.await(Duration.ofMinutes(1)).until(() -> ruleset().contains("policy drop"));
 
-            assertThat(network.node.call(firewall()::open))
-                    .contains("inet wall", "--add-source=" + family.of(PODS));
+            assertThat(openFirewall())
+                    .contains(
+                            "inet wall",
+                            "--zone=kaptan --add-source=" + family.of(PODS) + ";",
+                            "--zone=kaptan --add-port=6443/tcp --add-port=8472/udp;")
+                    .doesNotContain("trusted");
 
             commands.write(
                     "add rule inet wall in %s saddr %s accept\n"
                             .formatted(family.ipFamily().select("ip", "ip6"), family.of(PODS)));
             commands.flush();
-            Polling.await(Duration.ofMinutes(1))
-                    .until(() -> network.node.call(firewall()::open) == null);
+            Polling.await(Duration.ofMinutes(1)).until(() -> openFirewall() == null);
         } finally {
             owner.destroyForcibly().waitFor();
         }

@@ -82,13 +82,15 @@ class RelayedServicesTest {
 
     @Test
     void theSocketsFollowTheServicesAndATakenPortHarmsNoOther() throws InterruptedException {
-        services.sync(() -> List.of(port(22, 0, "10.244.0.5"), port(80, 30000, "10.244.0.5")));
+        services.sync(
+                () -> List.of(port(22, 0, "10.244.0.5"), port(80, 30000, "10.244.0.5")),
+                _ -> false);
         assertThat(open)
                 .containsOnlyKeys(
                         "10.96.0.9:80", "10.97.0.9:80", "127.0.0.1:30000", "10.244.0.1:30000");
         var socket = open.get("10.96.0.9:80");
 
-        services.sync(() -> List.of(port(80, 0, "10.244.0.6", "192.0.2.0/24")));
+        services.sync(() -> List.of(port(80, 0, "10.244.0.6", "192.0.2.0/24")), _ -> false);
         assertThat(open)
                 .as("source ranges cannot be enforced")
                 .containsOnly(Map.entry("10.96.0.9:80", socket));
@@ -96,13 +98,13 @@ class RelayedServicesTest {
                 .containsExactly(InetSocketAddress.createUnresolved("10.244.0.6", 8080));
 
         services.disable();
-        services.sync(() -> List.of(port(80, 0, "10.244.0.6")));
+        services.sync(() -> List.of(port(80, 0, "10.244.0.6")), _ -> false);
         assertThat(open).isEmpty();
     }
 
     @Test
     void otherHostsAreRefused() throws InterruptedException {
-        services.sync(() -> List.of(port(80, 0, "10.244.0.5")));
+        services.sync(() -> List.of(port(80, 0, "10.244.0.5")), _ -> false);
 
         assertThat(List.of("10.244.3.4", "10.96.0.9", "127.0.0.1", "192.0.2.1"))
                 .filteredOn(each ->

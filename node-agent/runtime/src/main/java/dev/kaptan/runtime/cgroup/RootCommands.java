@@ -25,6 +25,14 @@ public interface RootCommands {
      */
     void runAsRoot(List<String> command) throws IOException;
 
+    /**
+     * Like {@link #runAsRoot}, for a command that changes a tree in which containers can plant
+     * symlinks meanwhile. It cannot change anything outside the directory.
+     */
+    default void runConfinedTo(Path directory, List<String> command) throws IOException {
+        throw new IOException("cannot confine a command to " + directory);
+    }
+
     /** Returns the path at which commands see a file of the host's {@code /sys}. */
     default Path visiblePath(Path file) {
         return file;
