@@ -261,12 +261,9 @@ sealed class HostPlace implements ClusterPlace permits RootlessPlace {
         var engine = EngineSelector.forRemoval(cluster.directory(), null);
         if (engine.mayBeRunning() && !cluster.layout().podUids().isEmpty()) {
             var nodes = StoppedNodeCleaner.allIn(cluster.directory());
-            for (var node : nodes) {
-                node.stopMarker().set();
-                markers.add(node.stopMarker()::clear);
-            }
+            nodes.forEach(node -> markers.add(node.stopMarker()::clear));
             System.out.println("Stopping the Pods, each within its grace period");
-            StoppedNodeCleaner.stopPods(engine, nodes);
+            StoppedNodeCleaner.stopServedPods(engine, nodes);
         }
     }
 

@@ -230,6 +230,11 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("run");
     }
 
+    /** Returns the file that exists while a signal to the cluster also stops its Pods. */
+    public Path foregroundMarker() {
+        return directory.resolve("run/foreground");
+    }
+
     /** Returns the pid file of the cluster's JVM. */
     public Path clusterPid() {
         return directory.resolve("run/kaptan.pid");

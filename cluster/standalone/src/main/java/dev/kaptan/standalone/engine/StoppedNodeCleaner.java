@@ -92,6 +92,19 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         }
     }
 
+    /** Stops the Pods of nodes whose agents run, and marks the nodes until this process exits. */
+    public static void stopServedPods(NodeEngine engine, List<StoppedNodeCleaner> nodes)
+            throws IOException {
+        try {
+            for (var node : nodes) {
+                node.stopMarker().set();
+            }
+        } finally {
+            stopPods(engine, nodes);
+            stopPods(engine, nodes); // those that were starting
+        }
+    }
+
     public NodeStopMarker stopMarker() {
         return new NodeStopMarker(directory());
     }

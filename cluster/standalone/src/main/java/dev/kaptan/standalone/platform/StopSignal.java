@@ -66,12 +66,16 @@ public final class StopSignal {
     }
 
     private void awaitStopped() {
-        long seconds =
-                timeout.toSeconds()
-                        + Runtime.getRuntime().totalMemory() / SNAPSHOT_BYTES_PER_SECOND;
+        var snapshot =
+                Duration.ofSeconds(Runtime.getRuntime().totalMemory() / SNAPSHOT_BYTES_PER_SECOND);
         try {
-            if (!stopped.await(seconds, TimeUnit.SECONDS)) {
-                System.err.println("kaptan: the services did not stop within " + seconds + " s");
+            // The timeout may be extended meanwhile.
+            for (long seconds = 1; !stopped.await(1, TimeUnit.SECONDS); seconds++) {
+                if (seconds >= timeout.plus(snapshot).toSeconds()) {
+                    System.err.println(
+                            "kaptan: the services did not stop within " + seconds + " s");
+                    return;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

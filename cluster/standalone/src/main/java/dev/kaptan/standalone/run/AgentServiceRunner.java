@@ -73,12 +73,7 @@ public record AgentServiceRunner(@Nullable Path publisherKubeconfig, List<String
         if (engine.mayBeRunning()) {
             var node =
                     new StoppedNodeCleaner(engine.directory().resolveSibling(""), agent.nodeName());
-            try {
-                node.stopMarker().set();
-            } finally {
-                node.stopPods(engine);
-                node.stopPods(engine); // those that were starting
-            }
+            StoppedNodeCleaner.stopServedPods(engine, List.of(node));
         }
     }
 

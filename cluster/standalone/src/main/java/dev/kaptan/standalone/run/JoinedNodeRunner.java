@@ -127,7 +127,10 @@ public final class JoinedNodeRunner {
                         .announce(directory, false);
             });
             try (var heapShrinker = HeapShrinker.startWithoutPeers()) {
-                return awaitRenewal(directory, member, files, relay, node.agent());
+                boolean renewed = awaitRenewal(directory, member, files, relay, node.agent());
+                new PodStopAtExit(directory, settings.engine(), stop)
+                        .run(node.agent().extraShutdownTimeout());
+                return renewed;
             }
         }
     }

@@ -42,6 +42,7 @@ public record ClusterStopper(ClusterHandle cluster) {
         if (isStopped()) {
             return false;
         }
+        Files.deleteIfExists(cluster.layout().foregroundMarker());
         if (!new SupervisorClient(cluster.layout()).stop()) {
             processes().limit(1).forEach(ProcessHandle::destroy);
         }

@@ -103,6 +103,10 @@ public record SupervisorMain(
         var first = child(false); // rejects invalid options before anything is changed
         Files.writeString(layout().output(), "");
         Files.writeString(layout().supervisorPid(), ProcessHandle.current().pid() + "\n");
+        Files.deleteIfExists(layout().foregroundMarker());
+        if (foreground) {
+            Files.createFile(layout().foregroundMarker());
+        }
         var supervisor =
                 new Supervisor(
                         layout(),
