@@ -68,7 +68,9 @@ class WebUiTerminalTest {
     @Test
     void worksWithoutTls() throws Exception {
         cluster.visit((browser, attempt) -> {
-            var ui = "http://127.0.0.1:%d/ui/#".formatted(cluster.gateway.uri("/").getPort());
+            var ui =
+                    "http://kaptan-1.localhost:%d/ui/#"
+                            .formatted(cluster.gateway.uri("/").getPort());
             browser.open(URI.create(ui + "code=" + cluster.newCode()));
             browser.awaitText(".overview", "Overview");
             browser.open(URI.create(ui + "/object/core/pods/default/web/shell"));

@@ -17,6 +17,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** The API server's port serves the UIs over plain HTTP, to the holder of a login link only. */
 class WebUiWithoutTlsTest {
@@ -33,7 +35,7 @@ class WebUiWithoutTlsTest {
     static void start() throws IOException {
         cluster = new WebUiDriver(folder);
         port = cluster.gateway.uri("/").getPort();
-        host = "Host: 127.0.0.1:" + port;
+        host = "Host: kaptan-1.localhost:" + port;
     }
 
     @AfterAll
@@ -69,7 +71,7 @@ class WebUiWithoutTlsTest {
                 new String[] {
                     SECRETS,
                     "GET /version",
-                    "GET https://127.0.0.1:" + port + "/version",
+                    "GET https://kaptan-1.localhost:" + port + "/version",
                     "POST /ui/codes"
                 }) {
             assertThat(send(request, host)).contains("an HTTP request to an HTTPS server");
@@ -94,6 +96,10 @@ class WebUiWithoutTlsTest {
         var session = signIn();
 
         assertThat(send("GET /ui/", "Host: rebound.example:" + port)).startsWith("HTTP/1.1 400");
+        for (var fixed : List.of("127.0.0.1", "localhost", "[::1]")) {
+            assertThat(send(SECRETS, "Host: " + fixed + ":" + port, session))
+                    .startsWith("HTTP/1.1 400");
+        }
         assertThat(send(SECRETS, "Host: rebound.example", session)).startsWith("HTTP/1.1 400");
         assertThat(send(SECRETS, host, session, "Origin: http://127.0.0.1:1"))
                 .startsWith("HTTP/1.1 400");
@@ -105,7 +111,7 @@ class WebUiWithoutTlsTest {
     @Tag("integration")
     void listsStayLiveWithTheirColumnsAndSwaggerUiSharesTheSession() throws Exception {
         cluster.visit((browser, attempt) -> {
-            var ui = "http://127.0.0.1:" + port + "/ui/#";
+            var ui = "http://kaptan-1.localhost:" + port + "/ui/#";
             browser.open(URI.create(ui + "code=" + cluster.newCode()));
             browser.awaitText(".overview", "Overview");
             cluster.create(MAPS, "{\"metadata\": {\"name\": \"listed-%d\"}}".formatted(attempt));
@@ -130,6 +136,22 @@ class WebUiWithoutTlsTest {
             browser.awaitText("#swagger-ui", "Deployment");
             browser.click("a[href='/ui/']");
             browser.awaitText(".overview", "Overview");
+        });
+    }
+
+    /** While the cluster is stopped, another user may have its port. */
+    @Test
+    @Tag("integration")
+    void theUisAskForNoToken() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            for (var page : Map.of("ui", ".sign-in", "swagger-ui", "#welcome").entrySet()) {
+                browser.open(
+                        URI.create(
+                                "http://kaptan-2.localhost:%d/%s/".formatted(port, page.getKey())));
+                browser.awaitText(page.getValue(), "kaptan ui prints a new");
+                assertThat(browser.evaluate("String(document.querySelectorAll('input').length)"))
+                        .isEqualTo("0");
+            }
         });
     }
 }

@@ -78,9 +78,9 @@ class ComposeSmokeIT {
             assertThat(cluster.kubectl("get", "nodes").orThrow()).contains(" Ready ");
             assertThat(cluster.compose("exec", "-T", "state", "ls", "/opt/kaptan"))
                     .doesNotContain(".aot");
-            var plain = cluster.server().replace("https:", "http:");
+            
             assertThat(cluster.compose("logs", "ready"))
-                    .contains(plain + "/ui/#code=", plain + "/swagger-ui");
+                    .contains(cluster.server() + "/ui/#code=", cluster.server() + "/swagger-ui");
             cluster.kubectl("run", "box", "--image=busybox:1.36", "--", "sleep", "3600").orThrow();
             cluster.kubectl("wait", "--for=condition=Ready", "pod/box", "--timeout=200s").orThrow();
             assertThat(cluster.kubectl("exec", "box", "--", "hostname").orThrow()).contains("box");

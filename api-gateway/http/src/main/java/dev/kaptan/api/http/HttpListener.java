@@ -63,8 +63,8 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Like {@link #https}, but also accepts plain HTTP for a loopback name, from no other origin.
-     * The handler decides what to serve to such a request.
+     * Like {@link #https}, but also accepts plain HTTP for a name under localhost, from no other
+     * origin. The handler decides what to serve to such a request.
      */
     public static HttpListener httpsOrLoopbackHttp(ListenAddress address, SSLContext tls) {
         return new HttpListener(Connectors.https(JettyServers.create(), tls, true), address, null);
@@ -156,7 +156,7 @@ public final class HttpListener implements AutoCloseable {
         private void respond(Exchange exchange, Request request) throws IOException {
             try {
                 if (exchange.isPlaintext()) {
-                    LoopbackGuard.requireOwnOrigin(request);
+                    LoopbackGuard.requireOwnOrigin(request, guard == null);
                 }
                 if (guard != null) {
                     guard.admit(exchange);

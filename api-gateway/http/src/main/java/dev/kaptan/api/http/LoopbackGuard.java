@@ -38,10 +38,18 @@ final class LoopbackGuard {
     /**
      * Rejects the requests of other web pages, also after DNS rebinding.
      *
+     * @param forBrowsers whether to require the name of a login link. Another user of the port may
+     *     have left a page at the fixed names
      * @throws ApiException BadRequest
      */
-    static void requireOwnOrigin(Request request) {
-        if (!HOSTS.contains(Request.getServerName(request))) {
+    static void requireOwnOrigin(Request request, boolean forBrowsers) {
+        var name = Request.getServerName(request);
+        if (forBrowsers && !name.endsWith(".localhost")) {
+            throw ApiException.badRequest(
+                    "Client sent an HTTP request to an HTTPS server. Use https://, or the link that"
+                            + " kaptan ui prints.");
+        }
+        if (!forBrowsers && !HOSTS.contains(name)) {
             throw ApiException.badRequest("without TLS, the host must be one of " + HOSTS);
         }
         // WebSocket clients send the server's own origin.

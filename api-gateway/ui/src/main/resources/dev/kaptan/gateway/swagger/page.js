@@ -1,4 +1,4 @@
-import { logOut, providerName, startLogin, token } from "../ui/token.js";
+import { isLinkOnly, logOut, providerName, startLogin, token } from "../ui/token.js";
 import { COMMON_APIS, commonKinds, withExamples } from "./document.js";
 
 const COMMON = "Common kinds";
@@ -181,5 +181,10 @@ element("sign-in").addEventListener("submit", event => {
   signIn();
 });
 
-providerName().then(name => Object.assign(element("single-sign-on"), { hidden: !name, textContent: `Sign in with ${name}` }), showError);
+if (isLinkOnly) {
+  element("welcome").querySelectorAll("form, pre").forEach(each => each.remove());
+  element("welcome").querySelector(".muted").textContent = "kaptan ui prints a new sign-in link.";
+} else {
+  providerName().then(name => Object.assign(element("single-sign-on"), { hidden: !name, textContent: `Sign in with ${name}` }), showError);
+}
 signIn();

@@ -5,7 +5,7 @@ import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { discover } from "./kinds.js";
 import { endSession, session } from "./session.js";
-import { completeLogin, isLoginResponse, LoginError, logOut, providerName, startLogin, token } from "./token.js";
+import { completeLogin, isLinkOnly, isLoginResponse, LoginError, logOut, providerName, startLogin, token } from "./token.js";
 
 const whoAmI = async () => {
   const review = { apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" };
@@ -94,7 +94,7 @@ const COMMANDS = `kubectl create serviceaccount me
 kubectl create clusterrolebinding me --clusterrole=view --serviceaccount=default:me
 kubectl create token me`;
 
-export const SignIn = ({ reason, message = reasons[reason]?.() }) => {
+const Credentials = () => {
   const [input, setInput] = useState("");
   const [provider, setProvider] = useState();
   useEffect(() => {
@@ -105,17 +105,20 @@ export const SignIn = ({ reason, message = reasons[reason]?.() }) => {
     setInput("");
     signIn(input.trim());
   };
-  return html`<main class="sign-in">
-    <img src="icon.svg" alt="" width="56" height="56" />
-    <h1>Kaptan</h1>
-    ${message && html`<p class="notice bad" role="alert">${message}</p>`}
-    ${provider && html`<button id="single-sign-on" class="main" onClick=${() => startLogin().catch(loginFailed)}>${t("Sign in with {0}", provider)}</button>`}
+  return html`${provider && html`<button id="single-sign-on" class="main" onClick=${() => startLogin().catch(loginFailed)}>${t("Sign in with {0}", provider)}</button>`}
     <form onSubmit=${submit}>
       <label for="token">${t("Token")}</label>
       <input id="token" type="password" autocomplete="off" required autofocus value=${input} onInput=${event => setInput(event.target.value)} />
       <button class="main">${t("Sign in")}</button>
     </form>
     <p class="muted">${t("kaptan ui prints a sign-in link. You can also create a token with kubectl:")}</p>
-    <pre class="muted">${COMMANDS}</pre>
-  </main>`;
+    <pre class="muted">${COMMANDS}</pre>`;
 };
+
+export const SignIn = ({ reason, message = reasons[reason]?.() }) =>
+  html`<main class="sign-in">
+    <img src="icon.svg" alt="" width="56" height="56" />
+    <h1>Kaptan</h1>
+    ${message && html`<p class="notice bad" role="alert">${message}</p>`}
+    ${isLinkOnly ? html`<p class="muted">${t("kaptan ui prints a new sign-in link.")}</p>` : html`<${Credentials} />`}
+  </main>`;

@@ -48,6 +48,9 @@ const renew = async ({ session }) => {
 /** Requests share one renewal, because a refresh token may work only once. */
 let renewal;
 
+/** Whether the page came from a sign-in link without TLS. It asks for no token, because another program may have the port by now. */
+export const isLinkOnly = location.protocol === "http:" && /^kaptan-[\da-f]+\.localhost$/.test(location.hostname);
+
 export const token = {
   get: () => sessionStorage.getItem(TOKEN),
   set: value => {

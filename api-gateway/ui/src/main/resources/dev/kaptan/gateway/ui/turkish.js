@@ -1,4 +1,5 @@
 export default {
+  "kaptan ui prints a new sign-in link.": "kaptan ui, oturum açan yeni bir bağlantı yazar.",
   "kaptan ui prints a sign-in link. You can also create a token with kubectl:":
     "kaptan ui, oturum açan bir bağlantı yazar. Başka kümelerde kubectl bir belirteç üretir:",
   "Creates a Job from this CronJob now.": "Zamanı gelmiş gibi bir Job oluşturulur.",

@@ -90,9 +90,9 @@ public final class AwaitCommand implements Callable<Integer> {
                 """
                 Kaptan is up: the API is at %1$s
                 Sign in with this one-time link, which opens the web UI: %2$s
-                Then open Swagger UI: %3$sswagger-ui
+                Then open Swagger UI: %1$sswagger-ui
                 """,
-                url, UiLoginLinkFactory.create(client, url), UiLoginLinkFactory.forBrowser(url));
+                url, UiLoginLinkFactory.create(client, url));
     }
 
     /** Returns what is not ready, or null. */

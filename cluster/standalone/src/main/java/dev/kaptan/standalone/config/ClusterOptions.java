@@ -18,6 +18,7 @@ import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -414,5 +415,10 @@ public record ClusterOptions(
 
     public String server() {
         return "https://" + LOOPBACK + ":" + port;
+    }
+
+    /** Returns whether other hosts connect to the API, or a container publishes its port. */
+    public boolean listensOnAllAddresses() {
+        return advertiseAddress != null || NodeContainerEnvironment.isPresent();
     }
 }

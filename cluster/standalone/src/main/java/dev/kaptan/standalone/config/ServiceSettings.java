@@ -279,11 +279,8 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                 tls == null ? null : tls.ca());
     }
 
-    /** Returns all interfaces if other hosts connect, or if a container publishes the port. */
     private String listenHost() {
-        return options.advertiseAddress() == null && !NodeContainerEnvironment.isPresent()
-                ? LOOPBACK
-                : "0.0.0.0";
+        return options.listensOnAllAddresses() ? "0.0.0.0" : LOOPBACK;
     }
 
     private URI health(int port) {

@@ -14,6 +14,9 @@ public final class NodeContainerEnvironment {
     /** The variable behind {@link #hostCommand}. */
     public static final String HOST_COMMAND = "KAPTAN_HOST_COMMAND";
 
+    /** Is set if the engine holds the API's port at both loopback addresses of the user's host. */
+    public static final String OWNS_LOCALHOST = "KAPTAN_OWNS_LOCALHOST";
+
     private static final List<String> SYSTEM_DIRECTORIES =
             List.of(
                     "/bin /data/kaptan /dev /etc /lib /opt/kaptan /proc /run /sbin /sys /usr /var/cache /var/run"

@@ -1,17 +1,13 @@
 package dev.kaptan.standalone.run;
 
-import dev.kaptan.cluster.component.StartupException;
-import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.FileErrors;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ListenPortChecker;
 import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
-import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.CertificateSubjects;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -28,7 +24,6 @@ import dev.kaptan.standalone.snapshot.volumes.VolumeData;
 import dev.kaptan.standalone.store.StoreComponent;
 import dev.kaptan.standalone.supervisor.ControlServer;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
-import dev.kaptan.standalone.supervisor.SupervisorClient;
 import dev.kaptan.standalone.supervisor.SupervisorHeartbeatSender;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -92,8 +87,8 @@ public final class ClusterProcess {
      */
     public void run(ReadyCallback readyCallback) throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
-                var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
-            claimPorts();
+                var heartbeat = SupervisorHeartbeatSender.start(directory.path());
+                var _ = ClusterPorts.claim(options)) {
             NodeNetworkConfigurer.prepare(options);
             var pki = prepare(directory);
             var layout = new DataDirectoryLayout(directory.path());
@@ -131,25 +126,6 @@ public final class ClusterProcess {
      */
     public KubernetesClient openAdminClient() {
         return Objects.requireNonNull(adminClients, "the cluster has not started").get();
-    }
-
-    private void claimPorts() throws IOException {
-        // The training run of the AOT cache has another engine, and no supervisor.
-        if (!Rootless.isEntered() || !(options.engine() instanceof NodeEngine.Embedded)) {
-            ListenPortChecker.requireFree(options);
-            return;
-        }
-        var supervisor = new SupervisorClient(new DataDirectoryLayout(options.dataDirectory()));
-        supervisor.reserve(ListenPortChecker.internalPorts(options));
-        ListenPortChecker.requireFree(options);
-        try {
-            supervisor.publishApi(options.port());
-        } catch (IllegalArgumentException refused) {
-            throw new StartupException(
-                    "the API cannot have port %d, because %s: choose another with --port"
-                            .formatted(options.port(), refused.getMessage()),
-                    refused);
-        }
     }
 
     private void importImages(ContainerEngineStarter engine)
@@ -266,6 +242,8 @@ public final class ClusterProcess {
                 stop.runUntilStopped(
                         () -> restartReason.set(handleRequests(pki, requests, cluster)));
             }
+            new PodStopAtExit(options.dataDirectory(), options.engine(), stop)
+                    .run(cluster.stopTime());
             savePeers(cluster);
         }
         return restartReason.get();

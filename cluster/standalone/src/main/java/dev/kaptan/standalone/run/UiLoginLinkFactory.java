@@ -1,11 +1,13 @@
 package dev.kaptan.standalone.run;
 
 import dev.kaptan.standalone.datadir.ApiClientFactory;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
 
 /** Creates one-time login links to the web UI. */
@@ -25,7 +27,11 @@ public final class UiLoginLinkFactory {
     }
 
     private static String create(KubernetesClient client) {
-        return create(client, client.getMasterUrl().toString());
+        var server = client.getMasterUrl().toString();
+        boolean ownsLocalhost =
+                !NodeContainerEnvironment.isPresent()
+                        || System.getenv(NodeContainerEnvironment.OWNS_LOCALHOST) != null;
+        return create(client, ownsLocalhost ? withoutTls(server) : server);
     }
 
     /**
@@ -36,12 +42,18 @@ public final class UiLoginLinkFactory {
     public static String create(KubernetesClient client, String server) {
         // Put the code in the URL fragment, which browsers do not send, so that it is never
         // logged.
-        return forBrowser(server) + "ui/#code=" + code(client);
+        return server + "ui/#code=" + code(client);
     }
 
-    /** On loopback, the UIs need no TLS, and so cause no warning about the certificate. */
-    public static String forBrowser(String server) {
-        return server.replaceFirst("^https(?=://(127\\.0\\.0\\.1|localhost|\\[::1]):)", "http");
+    /**
+     * On loopback, the UIs need no TLS, and so cause no warning about the certificate. Each link
+     * has a new origin, in which no earlier user of the port can have left a page or a service
+     * worker.
+     */
+    static String withoutTls(String server) {
+        return server.replaceFirst(
+                "^https://(127\\.0\\.0\\.1|localhost):",
+                "http://kaptan-%016x.localhost:".formatted(new SecureRandom().nextLong()));
     }
 
     private static String code(KubernetesClient client) {

@@ -8,6 +8,7 @@ import dev.kaptan.linux.NamespaceSockets;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.runtime.host.RootlessFiles;
 import dev.kaptan.service.http.ConnectionBudget;
+import dev.kaptan.standalone.platform.Ipv6LoopbackReservation;
 import dev.kaptan.standalone.platform.relay.HostPortImporter;
 import dev.kaptan.standalone.platform.relay.PortRelay;
 import dev.kaptan.standalone.platform.rootless.Uplink;
@@ -62,6 +63,8 @@ final class RootlessNetwork implements AutoCloseable {
 
     /** The TCP ports of the cluster's own servers, which no import may take while it restarts. */
     private Set<Integer> reserved = Set.of();
+
+    private Closeable apiOnIpv6 = () -> {};
 
     private final Thread syncing =
             Thread.ofPlatform().daemon().name("rootless-network").unstarted(this::syncPeriodically);
@@ -213,6 +216,10 @@ final class RootlessNetwork implements AutoCloseable {
             unpublish(key);
             var relay = key.equals(SupervisorClient.API_KEY) ? api : services;
             try {
+                if (relay == api) {
+                    apiOnIpv6.close();
+                    apiOnIpv6 = Ipv6LoopbackReservation.of(port.getPort());
+                }
                 published.put(
                         key,
                         new PublishedPort(
@@ -248,6 +255,7 @@ final class RootlessNetwork implements AutoCloseable {
             unpublish(key);
         }
         synchronized (this) {
+            apiOnIpv6.close();
             importer.sync(List.of(), null);
         }
     }

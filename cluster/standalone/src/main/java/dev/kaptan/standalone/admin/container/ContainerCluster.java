@@ -16,7 +16,6 @@ import dev.kaptan.standalone.snapshot.SavedCluster;
 import dev.kaptan.standalone.supervisor.ClusterHandle;
 import dev.kaptan.standalone.supervisor.install.Installation;
 
-import org.apache.commons.compress.archivers.examples.Expander;
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
@@ -196,14 +195,28 @@ public final class ContainerCluster implements AutoCloseable {
                 System.out.println("Creating the container " + container.name());
                 container.recreate(image, spec);
             }
-            if (!container.isRunning()) {
-                // Otherwise the entrypoint would start the cluster too, with its old options.
-                container.truncate(VOLUME, MARKER_NAME);
+            try {
+                startWithoutCluster();
+            } catch (ContainerRuntimeException e) {
+                if (OuterEngine.isPortInUse(e)
+                        || container.isRunning()
+                        || !container.ownsLocalhost()) {
+                    throw e;
+                }
+                container.recreate(image, spec, false); // some engines publish no port over IPv6
+                startWithoutCluster();
             }
-            container.start();
         } catch (ContainerRuntimeException e) {
             throw new IOException(explain(e, spec), e);
         }
+    }
+
+    private void startWithoutCluster() throws IOException, InterruptedException {
+        if (!container.isRunning()) {
+            // Otherwise the entrypoint would start the cluster too, with its old options.
+            container.truncate(VOLUME, MARKER_NAME);
+        }
+        container.start();
     }
 
     private String explain(ContainerRuntimeException failure, NodeContainerSpec spec) {
@@ -348,9 +361,7 @@ public final class ContainerCluster implements AutoCloseable {
             try (var out = Files.newOutputStream(archive)) {
                 container.shell(InputStream.nullInputStream(), out, "tar -C \"$1\" -c .", path);
             }
-            try (var _ = Platform.current().createPrivateFiles()) {
-                new Expander().expand("tar", archive, Files.createDirectories(directory));
-            }
+            TarArchives.extractPrivately(archive, directory);
         } finally {
             Files.delete(archive);
         }

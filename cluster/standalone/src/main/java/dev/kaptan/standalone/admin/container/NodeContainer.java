@@ -15,6 +15,8 @@ import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.Sha256;
+import dev.kaptan.standalone.platform.Ipv6LoopbackReservation;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.supervisor.ClusterStopper;
 
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,8 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
 
     private static final String SPEC_LABEL = "dev.kaptan.spec";
 
+    private static final String OWNS_LOCALHOST = NodeContainerEnvironment.OWNS_LOCALHOST + "=true";
+
     /** The entrypoint exits as soon as the Pods and the cluster have stopped. */
     private static final Duration STOP_TIMEOUT = ClusterStopper.TIMEOUT_WITH_PODS;
 
@@ -63,18 +67,44 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         return labels != null && fingerprint(image, spec).equals(labels.get(SPEC_LABEL));
     }
 
+    boolean ownsLocalhost() {
+        var container = inspect();
+        var environment = container == null ? null : container.getConfig().getEnv();
+        return environment != null && List.of(environment).contains(OWNS_LOCALHOST);
+    }
+
     private static String fingerprint(String image, NodeContainerSpec spec) {
         return Sha256.hex(image + " " + spec);
     }
 
     /** Replaces the container. The volume keeps the cluster's data. */
     void recreate(String image, NodeContainerSpec spec) {
+        // Other VMs forward the engine's ports only to 127.0.0.1.
+        var host = engine.host();
+        recreate(
+                image,
+                spec,
+                OuterEngineSelector.isThisHost(host) || host.system().contains("Docker Desktop"));
+    }
+
+    /**
+     * @param ownsLocalhost whether to hold the API's port on {@code ::1} too, for the login link
+     */
+    void recreate(String image, NodeContainerSpec spec, boolean ownsLocalhost) {
         removeContainer(true);
         if (engine.callIfPresent(docker -> docker.inspectNetworkCmd().withNetworkId(name).exec())
                 == null) {
             engine.call(docker -> docker.createNetworkCmd().withName(name).exec());
         }
         var port = ExposedPort.tcp(spec.port());
+        var addresses = new ArrayList<>(List.of("127.0.0.1"));
+        var environment = new ArrayList<>(spec.environment());
+        if (ownsLocalhost) {
+            environment.add(OWNS_LOCALHOST);
+            if (Ipv6LoopbackReservation.isNeeded()) {
+                addresses.add(Ipv6LoopbackReservation.ADDRESS);
+            }
+        }
         var host =
                 HostConfig.newHostConfig()
                         .withPrivileged(true)
@@ -83,16 +113,20 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
                         .withNetworkMode(name)
                         .withExtraHosts("host.kaptan.internal:host-gateway")
                         .withPortBindings(
-                                new PortBinding(
-                                        Ports.Binding.bindIpAndPort("127.0.0.1", spec.port()),
-                                        port))
+                                addresses.stream()
+                                        .map(each ->
+                                                new PortBinding(
+                                                        Ports.Binding.bindIpAndPort(
+                                                                each, spec.port()),
+                                                        port))
+                                        .toList())
                         .withMounts(mounts(spec));
         engine.call(docker ->
                 docker.createContainerCmd(image)
                         .withName(name)
                         .withHostName(name)
                         .withLabels(Map.of(SPEC_LABEL, fingerprint(image, spec)))
-                        .withEnv(spec.environment())
+                        .withEnv(environment)
                         .withCmd("resume")
                         .withStopTimeout((int) STOP_TIMEOUT.toSeconds())
                         .withExposedPorts(port)
