@@ -57,6 +57,7 @@ class DurableFilesRuleTest {
                     entry("LogRotator", LOG),
                     entry("ClusterDiagnostics", LOG),
                     entry("ClusterDump", LOG),
+                    entry("TarArchives", LOG),
                     entry("CommandErrors", SCRATCH),
                     entry("ContainerCluster", SCRATCH),
                     entry("ImageLoader", SCRATCH),
