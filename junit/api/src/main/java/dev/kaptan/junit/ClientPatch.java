@@ -1,6 +1,6 @@
 package dev.kaptan.junit;
 
-import dev.kaptan.junit.internal.ClientEnvironment;
+import dev.kaptan.junit.hook.ClientEnvironment;
 
 import org.jspecify.annotations.Nullable;
 

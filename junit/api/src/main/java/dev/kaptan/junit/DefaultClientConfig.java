@@ -1,6 +1,6 @@
 package dev.kaptan.junit;
 
-import dev.kaptan.junit.internal.HostClusterGuard;
+import dev.kaptan.junit.hook.HostClusterGuard;
 import dev.kaptan.junit.internal.IsolatedRuntime;
 import dev.kaptan.junit.internal.Registration;
 

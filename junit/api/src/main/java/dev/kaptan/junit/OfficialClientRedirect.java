@@ -1,7 +1,7 @@
 package dev.kaptan.junit;
 
-import dev.kaptan.junit.internal.ClientEnvironment;
-import dev.kaptan.junit.internal.HostClusterGuard;
+import dev.kaptan.junit.hook.ClientEnvironment;
+import dev.kaptan.junit.hook.HostClusterGuard;
 
 import org.jspecify.annotations.Nullable;
 

@@ -78,7 +78,7 @@ class ComposeSmokeIT {
             assertThat(cluster.kubectl("get", "nodes").orThrow()).contains(" Ready ");
             assertThat(cluster.compose("exec", "-T", "state", "ls", "/opt/kaptan"))
                     .doesNotContain(".aot");
-            
+
             assertThat(cluster.compose("logs", "ready"))
                     .contains(cluster.server() + "/ui/#code=", cluster.server() + "/swagger-ui");
             cluster.kubectl("run", "box", "--image=busybox:1.36", "--", "sleep", "3600").orThrow();

@@ -1,4 +1,4 @@
-package dev.kaptan.junit.internal;
+package dev.kaptan.junit.hook;
 
 import io.kubernetes.client.openapi.ApiClient;
 

@@ -1,4 +1,4 @@
-package dev.kaptan.junit.internal;
+package dev.kaptan.junit.hook;
 
 import org.jspecify.annotations.Nullable;
 

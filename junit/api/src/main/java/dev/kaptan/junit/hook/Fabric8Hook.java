@@ -1,4 +1,4 @@
-package dev.kaptan.junit.internal;
+package dev.kaptan.junit.hook;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
