@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.engine.EngineSelector;
 
@@ -85,8 +86,8 @@ class ResetCommandTest {
     }
 
     private static int reset(Path data, String engine) {
-        return new CommandLine(new ResetCommand())
-                .execute("--data-dir", data.toString(), "--engine", engine);
+        ClusterMetadata.update(data, metadata -> metadata.withEngine(engine));
+        return new CommandLine(new ResetCommand()).execute("--data-dir", data.toString());
     }
 
     private static int run(String... command) throws Exception {
