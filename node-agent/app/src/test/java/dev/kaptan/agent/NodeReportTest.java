@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.testing.AgentUnderTest;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.client.testing.TestApiServer;
+import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.Polling;
@@ -12,16 +13,20 @@ import dev.kaptan.testing.Polling;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Tests the node status that a restarted agent reports. */
 @ResourceLock(AgentUnderTest.NODE)
@@ -58,28 +63,16 @@ class NodeReportTest {
             try (var _ = AgentUnderTest.start(api, data, pki, newRuntime())) {
                 AgentUnderTest.assignPodCidr(api);
             }
-            api.client
-                    .resource(
-                            new PodBuilder()
-                                    .withNewMetadata()
-                                    .withName("web")
-                                    .withNamespace("default")
-                                    .endMetadata()
-                                    .withNewSpec()
-                                    .withNodeName(AgentUnderTest.NODE)
-                                    .addNewContainer()
-                                    .withName("web")
-                                    .withImage("web:1")
-                                    .endContainer()
-                                    .endSpec()
-                                    .build())
-                    .create();
-            for (int i = 0; i < 4; i++) {
-                api.failNext(
-                        "GET", "/nodes/" + AgentUnderTest.NODE, 403); // the Pods are known first
-            }
+            api.create(
+"""
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec: {nodeName: %s, containers: [{name: web, image: "web:1"}]}
+"""
+                            .formatted(AgentUnderTest.NODE));
 
-            try (var _ = AgentUnderTest.start(api, data, pki, newRuntime())) {
+            try (var _ = AgentUnderTest.start(api, data, pki, withSlowNetwork(newRuntime()))) {
                 var reasons =
                         Polling.await(SOON)
                                 .until(
@@ -99,6 +92,31 @@ class NodeReportTest {
                 assertThat(reasons).doesNotContain("FailedCreatePodSandBox");
             }
         }
+    }
+
+    /** Takes the Pod CIDR only after three seconds, or once a sandbox has failed without it. */
+    private static ContainerRuntime withSlowNetwork(ContainerRuntime runtime) {
+        var tried = new CountDownLatch(1);
+        InvocationHandler handler =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("updatePodCidr")) {
+                        tried.await(3, TimeUnit.SECONDS);
+                    }
+                    try {
+                        return method.invoke(runtime, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    } finally {
+                        if (method.getName().equals("runSandbox")) {
+                            tried.countDown();
+                        }
+                    }
+                };
+        return (ContainerRuntime)
+                Proxy.newProxyInstance(
+                        ContainerRuntime.class.getClassLoader(),
+                        new Class<?>[] {ContainerRuntime.class},
+                        handler);
     }
 
     private static InMemoryContainerRuntime newRuntime() {

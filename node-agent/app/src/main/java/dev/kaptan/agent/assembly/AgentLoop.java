@@ -31,7 +31,7 @@ public final class AgentLoop {
     /** It starts low, because the embedded engine starts at the same time as the agent. */
     private static final Backoff RETRY = Backoff.exponential(DEBOUNCE, Duration.ofSeconds(2));
 
-    private static final Duration POD_CIDR_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration POD_CIDR_TIMEOUT = Duration.ofSeconds(10);
 
     private final AgentContext context;
     private final NodePodSource pods;
