@@ -64,12 +64,12 @@ class NodeReportTest {
                 AgentUnderTest.assignPodCidr(api);
             }
             api.create(
-"""
-apiVersion: v1
-kind: Pod
-metadata: {name: web}
-spec: {nodeName: %s, containers: [{name: web, image: "web:1"}]}
-"""
+                    """
+                    apiVersion: v1
+                    kind: Pod
+                    metadata: {name: web}
+                    spec: {nodeName: %s, containers: [{name: web, image: "web:1"}]}
+                    """
                             .formatted(AgentUnderTest.NODE));
 
             try (var _ = AgentUnderTest.start(api, data, pki, withSlowNetwork(newRuntime()))) {

@@ -100,11 +100,11 @@ class QualificationTest {
         checkout.write("target/B", "kill $$\n");
         assertThatThrownBy(this::qualify).isInstanceOf(InterruptedException.class);
         checkout.run(
-"""
-printf 'verify/BTest\\tcut' >>target/qualification.tsv
-cp -R . ../second && cd ../second && rm -r target/* m/target
-cp ../first/target/qualification.tsv target
-""");
+                """
+                printf 'verify/BTest\\tcut' >>target/qualification.tsv
+                cp -R . ../second && cd ../second && rm -r target/* m/target
+                cp ../first/target/qualification.tsv target
+                """);
         checkout = new Checkout(directory.resolve("second"));
 
         assertThat(qualify("--list")).isEqualTo("3:");
