@@ -24,7 +24,6 @@ logging.level:
   # The engine reports a database outage once, instead of for each connection and transaction.
   com.zaxxer.hikari: "off"
   org.springframework.transaction.support.TransactionTemplate: "off"
-  org.flywaydb: warn
   org.springframework.data: warn
   org.eclipse.jetty: warn
   # The caller reports a failed start in one line.

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class PartitioningProxy implements Closeable {
 
     private final ServerSocket listener = new ServerSocket();
-    private final InetSocketAddress target;
+    private volatile InetSocketAddress target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
     /** Odd during a partition. A connection works only in the period in which it was opened. */
@@ -39,6 +39,17 @@ public final class PartitioningProxy implements Closeable {
 
     public void heal() {
         period.updateAndGet(now -> now + now % 2);
+    }
+
+    /** Sends new connections elsewhere. */
+    public void redirect(InetSocketAddress other) {
+        target = other;
+    }
+
+    public void dropConnections() throws IOException {
+        for (var socket : sockets) {
+            socket.close();
+        }
     }
 
     private void accept() {
@@ -91,8 +102,6 @@ public final class PartitioningProxy implements Closeable {
     @Override
     public void close() throws IOException {
         listener.close();
-        for (var socket : sockets) {
-            socket.close();
-        }
+        dropConnections();
     }
 }

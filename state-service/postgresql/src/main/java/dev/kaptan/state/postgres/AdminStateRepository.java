@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 interface AdminStateRepository extends Repository<AdminStateRow, Boolean> {
 
-    @Query("SELECT * FROM administration WHERE batch > :batch")
+    @Query("SELECT * FROM #{#qualifiedTableName} WHERE batch > :batch")
     Optional<AdminStateRow> changedAfter(long batch);
 
     @Modifying
     @Query(
             """
-            INSERT INTO administration (batch, content) VALUES (:batch, :content)
+            INSERT INTO #{#qualifiedTableName} (batch, content) VALUES (:batch, :content)
             ON CONFLICT (only_row) DO UPDATE SET batch = :batch, content = :content
             """)
     void put(long batch, byte[] content);

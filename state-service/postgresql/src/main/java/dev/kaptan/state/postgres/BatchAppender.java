@@ -23,6 +23,8 @@ final class BatchAppender {
 
     private final PostgresDatabase database;
     private final InMemoryReplica replica;
+    private final LogHead head;
+    private final LostCommitGuard guard;
     private final BatchWriter writer;
     private final LogEntryRepository batches;
     private final DatabaseRetry retry;
@@ -42,6 +44,8 @@ final class BatchAppender {
     private record AppendAttempt(StagedBatch stagedBatch, @Nullable LogEntryRow batch) {}
 
     BatchAppender(PostgresDatabase database, InMemoryReplica replica, DatabaseRetry retry) {
+        this.head = new LogHead(database);
+        this.guard = new LostCommitGuard(database);
         this.database = database;
         this.replica = replica;
         this.retry = retry;
@@ -52,7 +56,7 @@ final class BatchAppender {
     List<CommandOutcome> append(byte[] entry) {
         for (; ; ) {
             try {
-                return publish(retry.withRetries(() -> attempt(entry)));
+                return publish(retry.withRetries(() -> guard.guarded(() -> attempt(entry))));
             } catch (UnknownCommitException unknown) {
                 if (wasCommitted(unknown)) {
                     return publish(unknown.attempt);
@@ -64,7 +68,7 @@ final class BatchAppender {
     private AppendAttempt attempt(byte[] entry) {
         var written = new AppendAttempt[1];
         try {
-            return database.write(() -> {
+            return database.writeWithoutBegin(() -> {
                 var attempt = write(entry);
                 written[0] = attempt;
                 return attempt;
@@ -79,7 +83,7 @@ final class BatchAppender {
     }
 
     private AppendAttempt write(byte[] entry) {
-        var newest = writer.lockNewest();
+        var newest = head.beginLockAndRead();
         replica.catchUp(newest);
         var stagedBatch = replica.plan(entry);
         var plan = stagedBatch.stagedChanges();
@@ -106,15 +110,15 @@ final class BatchAppender {
     private boolean wasCommitted(UnknownCommitException unknown) {
         var batch = unknown.attempt.batch();
         try {
-            return batch != null && retry.withRetries(() -> exists(batch));
+            return batch != null && retry.withRetries(() -> guard.guarded(() -> exists(batch)));
         } catch (ReplicatedLogException stillUnknown) {
             throw ReplicatedLogException.timeout(unknown);
         }
     }
 
     private boolean exists(LogEntryRow batch) {
-        return database.write(() -> {
-            writer.lockNewest();
+        return database.writeWithoutBegin(() -> {
+            head.beginLockAndRead();
             return batches.findById(batch.index())
                     .filter(row -> row.id().equals(batch.id()))
                     .isPresent();

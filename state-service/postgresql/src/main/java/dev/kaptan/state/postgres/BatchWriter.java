@@ -12,7 +12,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * Executes the SQL that appends a batch. The statements are handwritten to minimize round trips,
@@ -20,18 +19,10 @@ import java.util.UUID;
  */
 final class BatchWriter {
 
-    /**
-     * Takes the append lock and reads the newest log entry, in one round trip. A single statement
-     * would not see rows that were committed while it waited for the lock.
-     */
-    private static final String LOCK =
-            "SELECT pg_advisory_xact_lock(?); SELECT index, id, revision, compacted FROM batch"
-                    + " ORDER BY index DESC LIMIT 1";
-
     private static final String WRITE =
             """
-            WITH b AS (INSERT INTO batch VALUES (?, ?, ?, ?)),
-                 r AS (INSERT INTO revision SELECT * FROM unnest(
+            WITH b AS (INSERT INTO %s VALUES (?, ?, ?, ?)),
+                 r AS (INSERT INTO %s SELECT * FROM unnest(
                      ?::bigint[], ?::int[], ?::bytea[], ?::bytea[], ?::bigint[], ?::bigint[],
                      ?::bigint[], ?::boolean[], ?::bigint[]))
             SELECT pg_notify(?, ?)
@@ -42,7 +33,7 @@ final class BatchWriter {
     private final AdminStateRepository administrations;
     private final BroadcastCommandRepository announcements;
     private final String channel;
-    private final long lock;
+    private final String sql;
 
     BatchWriter(PostgresDatabase database) {
         this.jdbc = database.jdbc();
@@ -50,23 +41,7 @@ final class BatchWriter {
         this.administrations = database.repository(AdminStateRepository.class);
         this.announcements = database.repository(BroadcastCommandRepository.class);
         this.channel = database.channel();
-        this.lock = database.advisoryLockId("append");
-    }
-
-    /** Takes the append lock for the rest of the transaction, and returns the newest entry. */
-    LogEntryRow lockNewest() {
-        PreparedStatementCallback<LogEntryRow> callback =
-                statement -> {
-                    statement.setLong(1, lock);
-                    statement.execute();
-                    statement.getMoreResults();
-                    return newest(statement);
-                };
-        var newest = jdbc.execute(LOCK, callback);
-        if (newest == null) {
-            throw new IllegalStateException("the log has no entries");
-        }
-        return newest;
+        this.sql = WRITE.formatted(database.table("batch"), database.table("revision"));
     }
 
     void write(LogEntryRow batch, StagedBatch stagedBatch) {
@@ -76,7 +51,7 @@ final class BatchWriter {
                     fill(statement, batch, stagedChanges.events());
                     return statement.execute();
                 };
-        jdbc.execute(WRITE, callback);
+        jdbc.execute(sql, callback);
         writeLeases(batch, stagedChanges);
         byte[] administration = stagedChanges.changedAdminState();
         if (administration != null) {
@@ -94,17 +69,6 @@ final class BatchWriter {
                 case LeaseChange.Granted(long id, long ttl) -> leases.grant(id, ttl, batch.index());
                 case LeaseChange.Revoked(long id) -> leases.revoke(id, batch.index());
             }
-        }
-    }
-
-    private static LogEntryRow newest(PreparedStatement statement) throws SQLException {
-        try (var rows = statement.getResultSet()) {
-            rows.next();
-            return new LogEntryRow(
-                    rows.getLong(1),
-                    rows.getObject(2, UUID.class),
-                    rows.getLong(3),
-                    rows.getLong(4));
         }
     }
 

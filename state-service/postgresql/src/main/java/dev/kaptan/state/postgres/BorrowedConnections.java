@@ -13,24 +13,21 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
 /**
  * Connections of an application's {@link DataSource}, which the store keeps while it runs. If it
- * borrowed one for each call, it would wait for the transactions that wait for it. Each has the
- * store's settings, and returns to the application with the settings that it had.
+ * borrowed one for each call, it would wait for the transactions that wait for it. One that breaks
+ * or no longer leads to the primary is replaced.
  */
 final class BorrowedConnections extends AbstractDataSource implements DatabaseConnections {
 
-    /** One for the session, one for appends, and one for the short queries beside them. */
+    /** One for notifications, one for appends, and one for the short queries beside them. */
     private static final int RESERVED = 3;
 
     private static final Duration RESERVE_TIMEOUT = Duration.ofSeconds(5);
@@ -38,24 +35,8 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
     private static final Duration REPLACE_PAUSE = Duration.ofMillis(200);
     private static final Logger LOG = LoggerFactory.getLogger(BorrowedConnections.class);
 
-    private static final List<String> SETTINGS =
-            List.of(
-                    "search_path",
-                    "statement_timeout",
-                    "idle_in_transaction_session_timeout",
-                    "synchronous_commit",
-                    "default_transaction_isolation");
-
-    /** The server evaluates a target list from left to right, so it returns the earlier values. */
-    private static final String SWAP =
-            SETTINGS.stream()
-                    .map("current_setting('%1$s'), set_config('%1$s', ?, false)"::formatted)
-                    .collect(Collectors.joining(", ", "SELECT ", ""));
-
-    private static final String END_SESSION = "UNLISTEN *; SELECT pg_advisory_unlock_all()";
-
     private final DataSource application;
-    private final List<String> values;
+
     private final int socketTimeoutMillis;
 
     private final BlockingQueue<Loan> idle = new LinkedBlockingQueue<>();
@@ -66,9 +47,7 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
      */
     BorrowedConnections(DataSource application, PostgresSettings settings) throws SQLException {
         this.application = application;
-        var timeout = Long.toString(settings.requestTimeout().toMillis());
-        // An acknowledged write must survive a crash, even if the application's own need not.
-        values = List.of(settings.schema(), timeout, timeout, "on", "read committed");
+
         socketTimeoutMillis = Math.toIntExact(settings.requestTimeout().plusSeconds(2).toMillis());
         idle.add(borrow());
         for (int count = 1; count <= RESERVED; count++) {
@@ -122,17 +101,12 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
 
     @Override
     public Connection getConnection() throws SQLException {
-        return new Use(take(), false).proxy();
+        return new Use(take()).proxy();
     }
 
     @Override
     public Connection getConnection(String username, String password) throws SQLException {
         throw new SQLFeatureNotSupportedException();
-    }
-
-    @Override
-    public Connection openSession() throws SQLException {
-        return new Use(take(), true).proxy();
     }
 
     private Loan take() throws SQLException {
@@ -165,13 +139,12 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
     /** One use of a kept connection, which ends when the proxy is closed. */
     private final class Use {
         private final Loan loan;
-        private final boolean session;
+
         private boolean failed;
         private boolean ended;
 
-        Use(Loan loan, boolean session) {
+        Use(Loan loan) {
             this.loan = loan;
-            this.session = session;
         }
 
         Connection proxy() {
@@ -215,7 +188,7 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
                 return;
             }
             ended = true;
-            if ((session || failed) && !loan.reset(values)) {
+            if (failed && !loan.reset()) {
                 loan.discard();
                 borrowInBackground();
             } else {
@@ -229,7 +202,6 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
         private final Connection connection;
         private final boolean autoCommit;
         private final int networkTimeout;
-        private final List<String> earlier;
 
         Loan(Connection connection) throws SQLException {
             this.connection = connection;
@@ -237,45 +209,27 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
             networkTimeout = connection.getNetworkTimeout();
             connection.setNetworkTimeout(Runnable::run, socketTimeoutMillis);
             connection.setAutoCommit(true);
-            earlier = swap(values);
         }
 
-        /** Ends all state of the session. Returns false if the connection is broken. */
-        boolean reset(List<String> settings) {
+        /** Ends an open transaction. Returns false if the connection is broken or cannot write. */
+        boolean reset() {
             try {
                 if (!connection.getAutoCommit()) {
                     connection.rollback();
                     connection.setAutoCommit(true);
                 }
-                try (var statement = connection.createStatement()) {
-                    statement.execute(END_SESSION);
+                try (var statement = connection.createStatement();
+                        var row = statement.executeQuery("SHOW transaction_read_only")) {
+                    return row.next() && !row.getBoolean(1);
                 }
-                swap(settings);
-                return true;
             } catch (SQLException e) {
                 LOG.debug("a connection is broken", e);
                 return false;
             }
         }
 
-        private List<String> swap(List<String> wanted) throws SQLException {
-            try (var statement = connection.prepareStatement(SWAP)) {
-                for (int i = 0; i < wanted.size(); i++) {
-                    statement.setString(i + 1, wanted.get(i));
-                }
-                try (var row = statement.executeQuery()) {
-                    row.next();
-                    var found = new ArrayList<String>();
-                    for (int i = 0; i < wanted.size(); i++) {
-                        found.add(row.getString(2 * i + 1));
-                    }
-                    return found;
-                }
-            }
-        }
-
         void giveBack() {
-            if (!reset(earlier)) {
+            if (!reset()) {
                 discard();
                 return;
             }
@@ -287,7 +241,7 @@ final class BorrowedConnections extends AbstractDataSource implements DatabaseCo
             }
         }
 
-        /** Ends a broken connection, because the application must never get our settings. */
+        /** Ends the connection, so that the pool opens another. */
         void discard() {
             try (connection) {
                 connection.abort(Runnable::run);

@@ -10,16 +10,16 @@ import java.util.List;
 interface BroadcastCommandRepository
         extends Repository<BroadcastCommandRow, BroadcastCommandRow.AnnouncementId> {
 
-    @Query("SELECT * FROM announcement WHERE batch > :batch ORDER BY batch, ordinal")
+    @Query("SELECT * FROM #{#qualifiedTableName} WHERE batch > :batch ORDER BY batch, ordinal")
     List<BroadcastCommandRow> after(long batch);
 
     @Modifying
     @Query(
-            "INSERT INTO announcement (batch, ordinal, command)"
+            "INSERT INTO #{#qualifiedTableName} (batch, ordinal, command)"
                     + " VALUES (:batch, :ordinal, :command)")
     void add(long batch, int ordinal, byte[] command);
 
     @Modifying
-    @Query("DELETE FROM announcement WHERE batch < :batch")
+    @Query("DELETE FROM #{#qualifiedTableName} WHERE batch < :batch")
     int trim(long batch);
 }

@@ -1,22 +1,32 @@
 package dev.kaptan.state.postgres;
 
+import org.postgresql.PGConnection;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 
 import javax.sql.DataSource;
 
-/** Connections that use the instance's schema, and whose waits end at about the request timeout. */
+/**
+ * Connections to the primary, whose waits end at about the request timeout. Their users must leave
+ * no state in a session, unless it is {@link #isDirect direct}.
+ */
 interface DatabaseConnections extends AutoCloseable {
-
-    /** Returns the source of connections for one statement or transaction. */
     DataSource pool();
-
-    /**
-     * Opens a connection for session-scoped state: locks, LISTEN and heartbeats. Closing it ends
-     * that state.
-     */
-    Connection openSession() throws SQLException;
 
     @Override
     void close();
+
+    /**
+     * Returns whether a connection has a server process to itself. A pooler tells its clients a
+     * process ID of its own, because it must route their requests to cancel.
+     */
+    static boolean isDirect(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery("SELECT pg_backend_pid()")) {
+            return row.next()
+                    && connection.isWrapperFor(PGConnection.class)
+                    && connection.unwrap(PGConnection.class).getBackendPID() == row.getInt(1);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.state.postgres;
 
+import org.springframework.transaction.TransactionSystemException;
+
 import java.io.IOException;
 
 /** Thrown when the database is unusable. The message is the first line of the driver's message. */
@@ -12,7 +14,12 @@ public final class DatabaseException extends IOException {
     }
 
     private static String reason(Throwable failure) {
-        var root = failure;
+        // A rollback fails too if the server has closed the connection.
+        var root =
+                failure instanceof TransactionSystemException rollback
+                                && rollback.getApplicationException() != null
+                        ? rollback.getApplicationException()
+                        : failure;
         while (root.getCause() != null) {
             root = root.getCause();
         }

@@ -49,6 +49,11 @@ final class InMemoryReplica {
         return applied.index();
     }
 
+    /** Compares IDs, because a database that has lost entries uses their indexes again. */
+    boolean isAt(LogEntryRow entry) {
+        return entry.id().equals(applied.id());
+    }
+
     /** Returns a lease's granted TTL, or null if this possibly stale copy lacks the lease. */
     @Nullable Long leaseTtlSeconds(long id) {
         return stateMachine.store().view().leaseTtlSeconds(id);
@@ -63,7 +68,7 @@ final class InMemoryReplica {
      * transaction that sees that entry.
      */
     void catchUp(LogEntryRow newest) {
-        if (newest.id().equals(applied.id())) {
+        if (isAt(newest)) {
             return;
         }
         var announced = pendingAnnouncements();
@@ -88,24 +93,22 @@ final class InMemoryReplica {
 
     /**
      * Returns whether the tables still hold every change since the last applied entry. Compaction
-     * may have removed some, and a database restored from a backup has a different history.
+     * may have removed some.
+     *
+     * @throws PossibleLossException if the database has another history, whose revisions overlap
      */
     private boolean canCatchUpIncrementally(LogEntryRow newest) {
-        if (applied.index() < 0) {
+        if (applied.index() < 0 || newest.compacted() > applied.revision()) {
             return false;
         }
         boolean samePast =
                 batches.findById(applied.index())
                         .filter(row -> row.id().equals(applied.id()))
                         .isPresent();
-        if (!samePast && newest.index() <= applied.index()) {
-            LOG.error(
-                    "the database has lost entries: it ends at {}, but {} was applied; reloading"
-                            + " everything, and revisions may be reused",
-                    newest.index(),
-                    applied.index());
+        if (!samePast && applied.index() >= batches.oldestIndex()) {
+            throw PossibleLossException.lost(applied.revision());
         }
-        return samePast && newest.compacted() <= applied.revision();
+        return samePast;
     }
 
     /** Returns the broadcast commands since the last applied entry, or none at the initial load. */

@@ -1,5 +1,6 @@
 package dev.kaptan.state.postgres;
 
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.state.log.LogStatus;
 
 import org.jspecify.annotations.Nullable;
@@ -11,22 +12,24 @@ import org.springframework.transaction.TransactionException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps this state-service instance registered in PostgreSQL. Reads other instances' writes on
- * every {@code NOTIFY} and heartbeat, and reconnects when the connection breaks.
+ * every notification and heartbeat, and reconnects when the connection breaks.
  */
 final class InstanceSession implements AutoCloseable {
-
     private static final Logger LOG = LoggerFactory.getLogger(InstanceSession.class);
-
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final PostgresDatabase database;
+    private final LongSupplier appliedIndex;
     private final BooleanSupplier tryCatchUp;
     private final long clusterId;
     private final LogStatus.Member self;
+    private final InstanceRegistration registration;
     private volatile PostgresClusterStatus instances;
     private volatile boolean closed;
     private @Nullable Thread thread;
@@ -37,48 +40,51 @@ final class InstanceSession implements AutoCloseable {
      * @param tryCatchUp applies other instances' writes; returns false if it could not start
      *     promptly
      */
-    InstanceSession(PostgresDatabase database, BooleanSupplier tryCatchUp) {
+    InstanceSession(
+            PostgresDatabase database, LongSupplier appliedIndex, BooleanSupplier tryCatchUp) {
         this.database = database;
+        this.appliedIndex = appliedIndex;
         this.tryCatchUp = tryCatchUp;
         this.clusterId = database.repository(ClusterRepository.class).read().id();
         var name = database.settings().name();
-        this.self =
+        var row =
                 new MemberRow(
-                                NameHash.of(clusterId + "/" + name),
-                                name,
-                                database.settings().address())
-                        .member();
+                        NameHash.of(clusterId + "/" + name), name, database.settings().address());
+        this.self = row.member();
+        this.registration = new InstanceRegistration(database, row);
         this.instances = new PostgresClusterStatus(0, 0, List.of(self));
     }
 
     /** Blocks until this instance is registered as a member. */
-    void join() throws SQLException, DuplicateInstanceNameException {
-        var instanceRegistration = new InstanceRegistration(database, self);
-        try {
-            // The session of a lost predecessor holds the name until it counts as silent.
-            long timeoutMillis =
-                    database.settings().pollInterval().toMillis()
-                            * (InstanceRegistration.MAX_MISSED_HEARTBEATS + 1);
-            for (long wait = timeoutMillis;
-                    !instanceRegistration.claimName();
-                    wait -= PAUSE.toMillis()) {
-                if (wait <= 0) {
-                    throw new DuplicateInstanceNameException(database.settings().name());
+    void join() throws DuplicateInstanceNameException {
+        // A lost predecessor holds the name until it counts as silent.
+        var deadline =
+                Deadline.in(
+                        database.settings()
+                                .pollInterval()
+                                .multipliedBy(InstanceRegistration.MAX_MISSED_HEARTBEATS + 1));
+        while (thread == null) {
+            try {
+                instances = registration.heartbeat(true);
+                thread = Thread.ofVirtual().name("state-session").start(this::run);
+            } catch (DuplicateInstanceNameException e) {
+                if (deadline.isExpired()) {
+                    throw e;
                 }
-                pause();
+                LockSupport.parkNanos(PAUSE.toNanos());
             }
-            activate(instanceRegistration);
-        } catch (RuntimeException | DuplicateInstanceNameException e) {
-            instanceRegistration.close();
-            throw e;
         }
-        thread = Thread.ofVirtual().name("state-session").start(() -> run(instanceRegistration));
     }
 
-    LogStatus status(long appliedIndex) {
+    LogStatus status() {
         var seen = instances;
         return new LogStatus(
-                clusterId, self, seen.leader(), seen.term(), appliedIndex, seen.members());
+                clusterId,
+                self,
+                seen.leader(),
+                seen.term(),
+                appliedIndex.getAsLong(),
+                seen.members());
     }
 
     long term() {
@@ -98,73 +104,51 @@ final class InstanceSession implements AutoCloseable {
         }
     }
 
-    private void activate(InstanceRegistration instanceRegistration) {
-        instanceRegistration.listen();
-        instances = instanceRegistration.heartbeat();
-    }
-
-    private void run(InstanceRegistration first) {
-        @Nullable InstanceRegistration current = first;
+    private void run() {
         while (!closed) {
-            try (var registration = current == null ? reconnect() : current) {
-                followLog(registration);
+            try (var notifications = new AppendNotifications(database)) {
+                followLog(notifications);
                 registration.leave();
-            } catch (DataAccessException | TransactionException | SQLException e) {
-                onConnectionLost(e);
-                pause();
+            } catch (DataAccessException
+                    | TransactionException
+                    | SQLException
+                    | DuplicateInstanceNameException e) {
+                if (instances.leader() != 0 && !closed) {
+                    LOG.warn("lost the database connection: {}", e.getMessage());
+                }
+                instances = instances.withoutLeader();
+                LockSupport.parkNanos(PAUSE.toNanos());
             }
-            current = null;
         }
-    }
-
-    private InstanceRegistration reconnect() throws SQLException {
-        var instanceRegistration = new InstanceRegistration(database, self);
-        try {
-            if (!instanceRegistration.claimName()) {
-                throw new SQLException(
-                        "another instance uses the name " + database.settings().name());
-            }
-            activate(instanceRegistration);
-        } catch (DataAccessException | TransactionException | SQLException e) {
-            instanceRegistration.close();
-            throw e;
-        }
-        LOG.info("reconnected to the database");
-        return instanceRegistration;
     }
 
     /**
      * Sends heartbeats and applies other instances' writes until this session is closed or the
      * connection breaks.
      */
-    private void followLog(InstanceRegistration instanceRegistration) throws SQLException {
+    private void followLog(AppendNotifications notifications)
+            throws SQLException, DuplicateInstanceNameException {
         long interval = database.settings().pollInterval().toNanos();
-        long nextBeat = System.nanoTime() + interval;
+        long nextBeat = System.nanoTime();
         boolean behind = true;
         while (!closed) {
-            long wait = behind ? 0 : Math.max(0, nextBeat - System.nanoTime());
-            behind |= instanceRegistration.awaitNotification(Duration.ofNanos(wait));
             if (System.nanoTime() - nextBeat >= 0) {
-                instances = instanceRegistration.heartbeat();
+                notifications.ping();
+                heartbeat();
                 nextBeat = System.nanoTime() + interval;
                 behind = true;
             }
             behind = behind && !tryCatchUp.getAsBoolean();
+            var wait = Duration.ofNanos(behind ? 0 : Math.max(0, nextBeat - System.nanoTime()));
+            behind |= notifications.await(appliedIndex, instances.members().size() == 1, wait);
         }
     }
 
-    private void onConnectionLost(Exception failure) {
-        if (instances.leader() != 0 && !closed) {
-            LOG.warn("lost the database connection: {}", failure.getMessage());
-        }
-        instances = instances.withoutLeader();
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void heartbeat() throws DuplicateInstanceNameException {
+        boolean wasLost = instances.leader() == 0;
+        instances = registration.heartbeat(wasLost);
+        if (wasLost) {
+            LOG.info("reconnected to the database");
         }
     }
 }

@@ -11,20 +11,22 @@ import java.util.List;
 /** Repository of leases. Expiry is based on the database's clock. */
 interface LeaseRepository extends Repository<LeaseRow, Long> {
 
-    @Query("SELECT id, ttl, batch, revoked FROM lease WHERE batch > :batch ORDER BY batch, id")
+    @Query(
+            "SELECT id, ttl, batch, revoked FROM #{#qualifiedTableName} WHERE batch > :batch ORDER"
+                    + " BY batch, id")
     List<LeaseRow> changedAfter(long batch);
 
     @Modifying
     @Query(
             """
-            INSERT INTO lease (id, ttl, batch) VALUES (:id, :ttl, :batch)
+            INSERT INTO #{#qualifiedTableName} (id, ttl, batch) VALUES (:id, :ttl, :batch)
             ON CONFLICT (id) DO UPDATE
             SET ttl = :ttl, batch = :batch, revoked = false, expired = false, renewed = now()
             """)
     void grant(long id, long ttl, long batch);
 
     @Modifying
-    @Query("UPDATE lease SET batch = :batch, revoked = true WHERE id = :id")
+    @Query("UPDATE #{#qualifiedTableName} SET batch = :batch, revoked = true WHERE id = :id")
     void revoke(long id, long batch);
 
     /**
@@ -33,14 +35,14 @@ interface LeaseRepository extends Repository<LeaseRow, Long> {
      */
     @Query(
             """
-            UPDATE lease SET renewed = now() WHERE id IN (:ids) AND NOT revoked AND NOT expired
+            UPDATE #{#qualifiedTableName} SET renewed = now() WHERE id IN (:ids) AND NOT revoked AND NOT expired
               AND set_config('synchronous_commit', 'off', true) IS NOT NULL
             RETURNING id
             """)
     List<Long> renew(Collection<Long> ids);
 
     @Modifying
-    @Query("UPDATE lease SET renewed = now() WHERE NOT revoked AND NOT expired")
+    @Query("UPDATE #{#qualifiedTableName} SET renewed = now() WHERE NOT revoked AND NOT expired")
     int renewAll();
 
     /**
@@ -50,23 +52,23 @@ interface LeaseRepository extends Repository<LeaseRow, Long> {
     @Modifying
     @Query(
             """
-            UPDATE lease SET expired = true
+            UPDATE #{#qualifiedTableName} SET expired = true
             WHERE NOT revoked AND NOT expired
               AND renewed < now() - (ttl + least(ttl * :slack, 1)) * interval '1 second'
             """)
     int expire(double slack);
 
-    @Query("SELECT id FROM lease WHERE expired AND NOT revoked")
+    @Query("SELECT id FROM #{#qualifiedTableName} WHERE expired AND NOT revoked")
     List<Long> expired();
 
     @Query(
             """
-            SELECT floor(ttl - extract(epoch FROM now() - renewed))::bigint FROM lease
+            SELECT floor(ttl - extract(epoch FROM now() - renewed))::bigint FROM #{#qualifiedTableName}
             WHERE id = :id AND NOT revoked
             """)
     @Nullable Long remainingSeconds(long id);
 
     @Modifying
-    @Query("DELETE FROM lease WHERE revoked AND batch < :batch")
+    @Query("DELETE FROM #{#qualifiedTableName} WHERE revoked AND batch < :batch")
     int trim(long batch);
 }

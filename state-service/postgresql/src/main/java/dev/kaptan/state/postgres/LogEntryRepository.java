@@ -11,13 +11,20 @@ interface LogEntryRepository extends Repository<LogEntryRow, Long> {
 
     Optional<LogEntryRow> findById(long index);
 
-    @Query("SELECT * FROM batch ORDER BY index DESC LIMIT 1")
+    /** Does not check the server. Use {@link LogHead} for anything that a client will see. */
+    @Query("SELECT * FROM #{#qualifiedTableName} ORDER BY index DESC LIMIT 1")
     LogEntryRow newest();
 
-    @Query("SELECT min(index) FROM batch")
+    @Modifying
+    @Query(
+            "INSERT INTO #{#qualifiedTableName} VALUES (:index, gen_random_uuid(), :revision,"
+                    + " :revision)")
+    void addCompactedAt(long index, long revision);
+
+    @Query("SELECT min(index) FROM #{#qualifiedTableName}")
     long oldestIndex();
 
     @Modifying
-    @Query("DELETE FROM batch WHERE index < :index")
+    @Query("DELETE FROM #{#qualifiedTableName} WHERE index < :index")
     int trim(long index);
 }

@@ -2,29 +2,38 @@ package dev.kaptan.state.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.Properties;
 
 import javax.sql.DataSource;
 
-/** A connection pool of the instance's own, and dedicated session connections. */
+/** A connection pool of the instance's own. */
 final class OwnConnections implements DatabaseConnections {
-
     /**
-     * The pool size: one connection each for appends, linearizable reads, catching up, lease
-     * renewals, lease expiry and row cleanup.
+     * The pool size: one connection each for notifications, appends, linearizable reads, heartbeats
+     * and catching up, lease renewals, lease expiry and row cleanup.
      */
-    private static final int POOL_SIZE = 6;
+    private static final int POOL_SIZE = 7;
 
-    private final PostgresSettings settings;
+    private static final String READ_ONLY_SQL_TRANSACTION = "25006";
+
     private final HikariDataSource pool;
 
-    OwnConnections(PostgresSettings settings) {
-        this.settings = settings;
+    OwnConnections(PostgresSettings settings) throws SQLException {
+        // Behind a pooler, a prepared statement would stay in a session that others get.
+        var unprepared = config(settings);
+        unprepared.addDataSourceProperty("prepareThreshold", "0");
+        boolean direct;
+        try (var trial = new HikariDataSource(unprepared);
+                var connection = trial.getConnection()) {
+            direct = DatabaseConnections.isDirect(connection);
+        }
+        pool = new HikariDataSource(direct ? config(settings) : unprepared);
+    }
+
+    /** The URL overrides these properties. A pooler accepts none that sets a server's parameter. */
+    private static HikariConfig config(PostgresSettings settings) {
         var config = new HikariConfig();
         config.setPoolName("state-database");
         config.setJdbcUrl(settings.url());
@@ -34,8 +43,24 @@ final class OwnConnections implements DatabaseConnections {
         config.setMinimumIdle(1);
         config.setConnectionTimeout(1_000);
         config.setInitializationFailTimeout(settings.requestTimeout().toMillis());
-        config.setDataSourceProperties(properties(settings));
-        pool = new HikariDataSource(config);
+        config.setExceptionOverride(new EvictReadOnly());
+        config.addDataSourceProperty("ApplicationName", "kaptan-state " + settings.name());
+        config.addDataSourceProperty("targetServerType", "primary");
+        config.addDataSourceProperty("connectTimeout", "2");
+        config.addDataSourceProperty(
+                "socketTimeout", "" + (settings.requestTimeout().toSeconds() + 2));
+        config.addDataSourceProperty("tcpKeepAlive", "true");
+        return config;
+    }
+
+    /** A connection to a former primary stays open, although the address has moved on. */
+    private static final class EvictReadOnly implements SQLExceptionOverride {
+        @java.lang.Override
+        public SQLExceptionOverride.Override adjudicate(SQLException failure) {
+            return READ_ONLY_SQL_TRANSACTION.equals(failure.getSQLState())
+                    ? SQLExceptionOverride.Override.MUST_EVICT
+                    : SQLExceptionOverride.Override.CONTINUE_EVICT;
+        }
     }
 
     @Override
@@ -46,33 +71,5 @@ final class OwnConnections implements DatabaseConnections {
     @Override
     public void close() {
         pool.close();
-    }
-
-    @Override
-    public Connection openSession() throws SQLException {
-        var properties = properties(settings);
-        properties.setProperty("user", settings.username());
-        properties.setProperty("password", settings.password());
-        return DriverManager.getConnection(settings.url(), properties);
-    }
-
-    /**
-     * Returns JDBC properties that limit every client-side and server-side wait to about the
-     * request timeout. Otherwise a dead client's transaction could keep the lock that all writers
-     * need.
-     */
-    private static Properties properties(PostgresSettings settings) {
-        Duration timeout = settings.requestTimeout();
-        var properties = new Properties();
-        properties.setProperty("ApplicationName", "kaptan-state " + settings.name());
-        properties.setProperty("currentSchema", settings.schema());
-        properties.setProperty("connectTimeout", "2");
-        properties.setProperty("socketTimeout", "" + (timeout.toSeconds() + 2));
-        properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty(
-                "options",
-                "-c statement_timeout=%d -c idle_in_transaction_session_timeout=%d"
-                        .formatted(timeout.toMillis(), timeout.toMillis()));
-        return properties;
     }
 }

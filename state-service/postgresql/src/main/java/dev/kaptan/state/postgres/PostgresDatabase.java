@@ -1,10 +1,9 @@
 package dev.kaptan.state.postgres;
 
-import org.flywaydb.core.Flyway;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.data.relational.core.mapping.NamingStrategy;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import java.sql.Connection;
@@ -13,41 +12,55 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-/** Provides the repositories, connection pool and transactions for the migrated schema. */
+/**
+ * Provides the repositories, connection pool and transactions for the migrated schema. Names are
+ * qualified and settings are local to a transaction, so no session changes.
+ */
 final class PostgresDatabase implements AutoCloseable {
 
     private final PostgresSettings settings;
     private final DatabaseConnections connections;
     private final AnnotationConfigApplicationContext context;
-    private final TransactionTemplate writing;
-    private final TransactionTemplate reading;
+    private final TransactionTemplate transactions;
+    private final String limits;
 
-    /**
-     * Connects and migrates the schema. Flyway's lock serializes instances that start concurrently.
-     */
+    /** Connects and migrates the schema. */
     PostgresDatabase(PostgresSettings settings, DatabaseConnections connections) {
         this.settings = settings;
         this.connections = connections;
+        // Without the timeouts, the transaction of a lost instance would keep the lock of all
+        // writers.
+        // An acknowledged write must survive a crash, whatever the database's default is.
+        this.limits =
+                """
+                SELECT set_config('statement_timeout', '%1$d', true),
+                    set_config('idle_in_transaction_session_timeout', '%1$d', true),
+                    CASE WHEN current_setting('synchronous_commit') <> 'remote_apply'
+                        THEN set_config('synchronous_commit', 'on', true) END
+                """
+                        .formatted(settings.requestTimeout().toMillis());
         try {
-            migrate();
-            this.context = context(connections.pool());
+            this.context = context(connections.pool(), settings.schema());
+            this.transactions =
+                    new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            new SchemaMigration(this).run();
         } catch (RuntimeException e) {
             connections.close();
             throw e;
         }
-        var manager = context.getBean(PlatformTransactionManager.class);
-        this.writing = new TransactionTemplate(manager);
-        this.reading = new TransactionTemplate(manager);
-        reading.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-        reading.setReadOnly(true);
     }
 
     PostgresSettings settings() {
         return settings;
     }
 
-    Connection openSession() throws SQLException {
-        return connections.openSession();
+    Connection connection() throws SQLException {
+        return connections.pool().getConnection();
+    }
+
+    /** Returns a table's qualified name. */
+    String table(String name) {
+        return "\"%s\".%s".formatted(settings.schema(), name);
     }
 
     <T> T repository(Class<T> type) {
@@ -63,12 +76,33 @@ final class PostgresDatabase implements AutoCloseable {
      * everything that its previous holder wrote.
      */
     <T> T write(Supplier<T> work) {
-        return writing.execute(status -> work.get());
+        return transaction(beginWrite(), work);
+    }
+
+    /**
+     * Like {@link #write}, for work that saves a round trip by sending {@link #beginWrite} itself.
+     */
+    <T> T writeWithoutBegin(Supplier<T> work) {
+        return transactions.execute(status -> work.get());
+    }
+
+    /** Returns the two statements with which a writing transaction begins. */
+    String beginWrite() {
+        return "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; " + limits;
     }
 
     /** Runs work in a transaction that reads one consistent snapshot. */
     <T> T read(Supplier<T> work) {
-        return reading.execute(status -> work.get());
+        return transaction(
+                "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY; " + limits, work);
+    }
+
+    /** JDBC's methods for the isolation level would change the session. */
+    private <T> T transaction(String begin, Supplier<T> work) {
+        return transactions.execute(status -> {
+            jdbc().execute(begin);
+            return work.get();
+        });
     }
 
     /** Returns the LISTEN/NOTIFY channel of the instances on this schema. */
@@ -87,19 +121,19 @@ final class PostgresDatabase implements AutoCloseable {
         connections.close();
     }
 
-    private void migrate() {
-        Flyway.configure(PostgresDatabase.class.getClassLoader())
-                .dataSource(connections.pool())
-                .schemas(settings.schema())
-                .locations("classpath:dev/kaptan/state/postgres/migration")
-                .load()
-                .migrate();
-    }
-
-    private static AnnotationConfigApplicationContext context(DataSource pool) {
+    private static AnnotationConfigApplicationContext context(DataSource pool, String schema) {
         var context = new AnnotationConfigApplicationContext();
         context.setClassLoader(PostgresDatabase.class.getClassLoader());
         context.registerBean(DataSource.class, () -> pool);
+        context.registerBean(
+                NamingStrategy.class,
+                () ->
+                        new NamingStrategy() {
+                            @Override
+                            public String getSchema() {
+                                return schema;
+                            }
+                        });
         context.register(DatabaseConfiguration.class);
         context.refresh();
         return context;

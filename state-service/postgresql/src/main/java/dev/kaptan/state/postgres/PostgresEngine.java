@@ -60,7 +60,7 @@ public record PostgresEngine(PostgresSettings settings, @Nullable DataSource bor
         try {
             var log = new PostgresLog(database, stateMachine);
             return new RunningEngine(log, log.leases(), log::close);
-        } catch (SQLException | DataAccessException | TransactionException e) {
+        } catch (DataAccessException | TransactionException e) {
             database.close();
             throw new DatabaseException(e);
         } catch (IOException | RuntimeException e) {
@@ -77,7 +77,7 @@ public record PostgresEngine(PostgresSettings settings, @Nullable DataSource bor
                             ? new OwnConnections(settings)
                             : new BorrowedConnections(borrowed, settings));
         } catch (SQLException | RuntimeException e) {
-            // Wrap any exception: the pool, Flyway and Spring Data each throw their own types.
+            // Wrap any exception: the pool and Spring Data each throw their own types.
             throw new DatabaseException(e);
         }
     }

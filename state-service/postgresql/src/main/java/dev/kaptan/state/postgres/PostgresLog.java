@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +29,8 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
 
     private final PostgresDatabase database;
-    private final LogEntryRepository batches;
+    private final LogHead head;
+    private final LostCommitGuard guard;
     private final InMemoryReplica replica;
     private final DatabaseRetry retry;
     private final BatchAppender appender;
@@ -48,16 +48,17 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
     /** Loads the store from the tables and registers this instance. */
     PostgresLog(PostgresDatabase database, StoreStateMachine stateMachine)
-            throws SQLException, DuplicateInstanceNameException {
+            throws DuplicateInstanceNameException {
         this.database = database;
-        this.batches = database.repository(LogEntryRepository.class);
+        this.head = new LogHead(database);
+        this.guard = new LostCommitGuard(database);
         this.replica = new InMemoryReplica(stateMachine, database);
         this.retry = new DatabaseRetry(database.settings().requestTimeout());
         this.appender = new BatchAppender(database, replica, retry);
-        this.newest = CoalescedCall.ofBlocking(batches::newest);
+        this.newest = CoalescedCall.ofBlocking(() -> guard.guarded(head::read));
         this.sweeper = new RowSweeper(database);
         this.leases = new PostgresLeaseTracker(database, this, replica, retry);
-        this.session = new InstanceSession(database, this::tryCatchUp);
+        this.session = new InstanceSession(database, replica::appliedIndex, this::tryCatchUp);
         catchUp();
         session.join();
         this.sweeping = Thread.ofVirtual().name("state-sweeper").start(this::sweepPeriodically);
@@ -86,12 +87,12 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
     public void barrier() {
         retry.withRetries(() -> {
             var seen = newest.get();
-            if (seen.index() != replica.appliedIndex()) {
+            if (!replica.isAt(seen)) {
                 replicaLock.lock();
                 try {
                     // Check again: a local append may have caught up while this thread waited for
                     // the lock.
-                    if (seen.index() != replica.appliedIndex()) {
+                    if (!replica.isAt(seen)) {
                         catchUp();
                     }
                 } finally {
@@ -136,7 +137,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
     @Override
     public LogStatus status() {
-        return session.status(replica.appliedIndex());
+        return session.status();
     }
 
     @Override
@@ -164,6 +165,9 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
     /** Catches up with the database. Returns false if {@code replicaLock} stays busy for 20 ms. */
     private boolean tryCatchUp() {
+        if (replica.isAt(newest.get())) {
+            return true;
+        }
         try {
             if (!replicaLock.tryLock(20, TimeUnit.MILLISECONDS)) {
                 return false;
@@ -181,10 +185,11 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
     }
 
     private void catchUp() {
-        database.read(() -> {
-            replica.catchUp(batches.newest());
-            return true;
-        });
+        guard.guarded(() ->
+                database.read(() -> {
+                    replica.catchUp(head.read());
+                    return true;
+                }));
     }
 
     private void sweepPeriodically() {

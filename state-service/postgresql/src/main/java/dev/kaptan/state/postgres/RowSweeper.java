@@ -6,8 +6,8 @@ package dev.kaptan.state.postgres;
  */
 final class RowSweeper {
 
-    /** The number of revisions whose obsolete rows are deleted in one transaction. */
-    private static final int REVISIONS_PER_STEP = 2_000;
+    /** The number of rows whose predecessors are deleted in one transaction. */
+    private static final int ROWS_PER_STEP = 2_000;
 
     /** The number of log entries kept. An instance that lags further reloads the whole store. */
     private static final int KEPT_ENTRIES = 10_000;
@@ -33,7 +33,9 @@ final class RowSweeper {
         var newest = batches.newest();
         for (long swept = clusters.read().swept(); swept < newest.compacted(); ) {
             long from = swept;
-            long to = Math.min(from + REVISIONS_PER_STEP, newest.compacted());
+            // Counts rows, because the revisions have a large gap after a failover.
+            var last = revisions.revisionAfter(from, ROWS_PER_STEP);
+            long to = last == null ? newest.compacted() : Math.min(last, newest.compacted());
             database.write(() -> step(from, to));
             swept = to;
         }

@@ -58,11 +58,7 @@ class BorrowedConnectionsIT {
         try (var pool = pool(4)) {
             try (var borrowed = new BorrowedConnections(pool, settings());
                     var _ = pool.getConnection();
-                    var session = borrowed.openSession()) {
-                jdbc(session).sql("LISTEN changes").update();
-                jdbc(session).sql("SELECT pg_try_advisory_lock(1)").query(Boolean.class).single();
-                assertThat(jdbc(session).sql(SESSION).query(String.class).single())
-                        .isEqualTo("ours 20s on 1 1");
+                    var session = borrowed.getConnection()) {
                 session.setAutoCommit(false);
                 assertThatThrownBy(
                         () -> jdbc(session).sql("a transaction that has failed").update());
@@ -74,9 +70,23 @@ class BorrowedConnectionsIT {
                                     .query()
                                     .singleValue());
                     try (var rows = queries.sql(SESSION).query(String.class).stream()) {
-                        assertThat(rows).containsExactly("ours 20s on 0 0");
+                        assertThat(rows).containsExactly("shop 0 off 0 0");
                     }
                 }
+            }
+            assertAllAreAsTheyWere(pool);
+        }
+    }
+
+    @Test
+    void aStoreLeavesNothingInTheSessionsThatItHasUsed() throws Exception {
+        try (var pool = pool(4)) {
+            try (var instance =
+                    TestStoreInstance.start(
+                            new PostgresEngine(settings(), pool),
+                            new TestStoreInstance.RecordingListener())) {
+                instance.put("k", "1");
+                assertThat(instance.keys()).containsExactly("k");
             }
             assertAllAreAsTheyWere(pool);
         }

@@ -153,7 +153,7 @@ class InstancesIT {
     }
 
     @Test
-    void aTerminatedSessionIsReplacedAndMissesNothing() throws Exception {
+    void terminatedConnectionsAreReplacedAndMissNothing() throws Exception {
         var a = start("a");
         var b = start("b");
         try (var eventCollector = new EventCollector(b)) {
@@ -291,8 +291,7 @@ class InstancesIT {
                 var statement =
                         connection.prepareStatement(
                                 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-                                        + " WHERE application_name = ? AND pid IN (SELECT pid FROM"
-                                        + " pg_locks WHERE locktype = 'advisory')")) {
+                                        + " WHERE application_name = ?")) {
             statement.setString(1, "kaptan-state " + name);
             statement.execute();
         }

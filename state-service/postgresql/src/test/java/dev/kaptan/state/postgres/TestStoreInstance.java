@@ -55,14 +55,24 @@ record TestStoreInstance(
 
     static TestStoreInstance start(PostgresSettings settings, RecordingListener recordingListener)
             throws IOException {
+        return start(new PostgresEngine(settings), recordingListener);
+    }
+
+    static TestStoreInstance start(PostgresEngine engine, RecordingListener recordingListener)
+            throws IOException {
         var host = new StoreStateMachine();
         var hub = new WatchHub();
         host.addListener(hub);
         host.addListener(recordingListener);
-        var running = new PostgresEngine(settings).start(host);
+        var running = engine.start(host);
         var store =
                 new StateStore(running.log(), host, Executors.newVirtualThreadPerTaskExecutor());
         return new TestStoreInstance(host, hub, running.log(), running.leases(), store);
+    }
+
+    /** Returns the keys that a linearizable read finds. */
+    List<String> keys() {
+        return entries(store.read(), "").stream().map(each -> text(each.key())).toList();
     }
 
     long put(String key, String value) {
