@@ -126,9 +126,16 @@ public final class Gateway implements AutoCloseable {
         stop.add(gateway.server::stop);
     }
 
-    /** Returns a client of the etcd endpoints that the properties name. The caller closes it. */
+    /**
+     * Returns a client of the etcd endpoints that the properties name, which also compacts them.
+     * The caller closes it.
+     */
     public static KeyValueStore etcdStore(GatewayProperties properties, MeterRegistry meters) {
-        return new EtcdStore(properties.store().etcd(), Clock.systemUTC(), meters);
+        var store = new EtcdStore(properties.store().etcd(), Clock.systemUTC(), meters);
+        if (properties.store().compactionInterval().isPositive()) {
+            store.compactEvery(properties.store().compactionInterval());
+        }
+        return store;
     }
 
     /** Reads all files now, so that an invalid one stops the start. The argument is the port. */

@@ -1,8 +1,5 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.admission.podsecurity.LevelVersion;
-import dev.kaptan.api.engine.admission.podsecurity.NamespacePolicy;
-import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.audit.AuditSettings;
@@ -36,6 +33,9 @@ import java.util.stream.Collectors;
  *     unencrypted
  * @param authenticationConfig upstream's {@code AuthenticationConfiguration} file with identity
  *     providers
+ * @param allowedSystemNames the users and groups with the prefix {@code system:} that a source of
+ *     users may name, as {@code SOURCE=NAME}. A source is {@code token-webhook}, {@code
+ *     authentication-providers} or an issuer's URL. A final {@code *} matches any rest
  * @param authorizationConfig upstream's {@code AuthorizationConfiguration} file with the
  *     authorizers and their order. The default is {@code Node}, then {@code RBAC}
  * @param authorizationPolicyFile upstream's ABAC policy, for authorizers of type {@code ABAC}
@@ -73,6 +73,7 @@ public record GatewayProperties(
         @Nullable Oidc oidc,
         @DefaultValue LoginProperties login,
         @Nullable AuthenticationTokenWebhook authenticationTokenWebhook,
+        @DefaultValue List<String> allowedSystemNames,
         @Nullable Path authorizationConfig,
         @Nullable Path authorizationPolicyFile,
         @Nullable Path tokenFile,
@@ -86,7 +87,9 @@ public record GatewayProperties(
         @DefaultValue Map<String, URI> components,
         @DefaultValue Set<String> enabledAdmissionPlugins,
         @DefaultValue Set<String> disabledAdmissionPlugins,
-        @DefaultValue PodSecurity podSecurity) {
+        @DefaultValue PodSecurityProperties podSecurity) {
+    static final String TOKEN_WEBHOOK = "token-webhook";
+    static final String AUTHENTICATION_PROVIDERS = "authentication-providers";
 
     public GatewayProperties {
         PropertyChecks.requireValue(
@@ -98,6 +101,15 @@ public record GatewayProperties(
                 serviceAccount,
                 "the path of the key that signs service account tokens (PEM)");
         release(kubernetesVersion);
+        for (var entry : allowedSystemNames) {
+            if (!entry.matches(
+                    "(%s|%s|https://.+)=system:.+"
+                            .formatted(TOKEN_WEBHOOK, AUTHENTICATION_PROVIDERS))) {
+                throw new UserException(
+                        "kaptan.gateway.allowed-system-names must be like %s=system:nodes, not %s"
+                                .formatted(TOKEN_WEBHOOK, entry));
+            }
+        }
         if (oidc != null && authenticationConfig != null) {
             throw new UserException(
                     "kaptan.gateway.authentication-config and kaptan.gateway.oidc.* are mutually"
@@ -114,52 +126,6 @@ public record GatewayProperties(
             return version == null ? KubernetesRelease.DEFAULT : KubernetesRelease.parse(version);
         } catch (IllegalArgumentException e) {
             throw new UserException("kaptan.gateway.kubernetes-version: " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Upstream's {@code PodSecurityConfiguration}. Levels are written as {@code baseline:latest} or
-     * {@code restricted:v1.30} and apply to Namespaces without labels.
-     *
-     * @param enforce the level whose violations are rejected
-     * @param audit the level whose violations are audited
-     * @param warn the level whose violations cause a warning
-     * @param exemptNamespaces namespaces whose Pods are not checked
-     * @param exemptUsers users whose Pods are not checked
-     * @param exemptRuntimeClasses RuntimeClasses whose Pods are not checked
-     */
-    public record PodSecurity(
-            @DefaultValue(PRIVILEGED) String enforce,
-            @DefaultValue(PRIVILEGED) String audit,
-            @DefaultValue(PRIVILEGED) String warn,
-            @DefaultValue Set<String> exemptNamespaces,
-            @DefaultValue Set<String> exemptUsers,
-            @DefaultValue Set<String> exemptRuntimeClasses) {
-
-        private static final String PRIVILEGED = "privileged:latest";
-
-        public PodSecurity {
-            level("enforce", enforce);
-            level("audit", audit);
-            level("warn", warn);
-        }
-
-        PodSecurityConfig config() {
-            return new PodSecurityConfig(
-                    new NamespacePolicy(
-                            level("enforce", enforce), level("audit", audit), level("warn", warn)),
-                    exemptNamespaces,
-                    exemptUsers,
-                    exemptRuntimeClasses);
-        }
-
-        private static LevelVersion level(String mode, String text) {
-            try {
-                return LevelVersion.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new UserException(
-                        "kaptan.gateway.pod-security.%s: %s".formatted(mode, e.getMessage()), e);
-            }
         }
     }
 
@@ -185,12 +151,15 @@ public record GatewayProperties(
      * @param certificate the client certificate, if the store requires one
      * @param key the private key of that certificate
      * @param ca the CA that verifies the endpoints; only for https
+     * @param compactionInterval how often the store's history is compacted, to that age; 0s for
+     *     never
      */
     public record Store(
             List<URI> endpoints,
             @Nullable Path certificate,
             @Nullable Path key,
-            @Nullable Path ca) {
+            @Nullable Path ca,
+            @DefaultValue("5m") Duration compactionInterval) {
         public Store {
             PropertyChecks.requireValue(
                     "store.endpoints", endpoints, "https://host:port of the state service");

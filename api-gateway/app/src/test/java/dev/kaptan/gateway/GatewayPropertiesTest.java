@@ -62,12 +62,19 @@ class GatewayPropertiesTest {
         var pki = TestPki.in(folder, "ca");
         var identity = pki.client("CN=gateway");
         var uris = List.of(URI.create("https://a:1"));
-        assertThat(new GatewayProperties.Store(uris, null, null, pki.authorityFile()).etcd())
+        assertThat(
+                        new GatewayProperties.Store(
+                                        uris, null, null, pki.authorityFile(), Duration.ZERO)
+                                .etcd())
                 .isEqualTo(
                         new EtcdEndpoints(uris, new EtcdEndpoints.Tls(pki.authorityFile(), null)));
         var mutual =
                 new GatewayProperties.Store(
-                        uris, identity.certificate(), identity.key(), pki.authorityFile());
+                        uris,
+                        identity.certificate(),
+                        identity.key(),
+                        pki.authorityFile(),
+                        Duration.ZERO);
         assertThat(mutual.etcd().tls())
                 .isEqualTo(
                         new EtcdEndpoints.Tls(
@@ -80,7 +87,7 @@ class GatewayPropertiesTest {
     void explainsThePodSecurityLevelSyntax() {
         var none = Set.<String>of();
         assertThatThrownBy(() ->
-                        new GatewayProperties.PodSecurity(
+                        new PodSecurityProperties(
                                 "strict", "baseline:latest", "baseline:v1.30", none, none, none))
                 .hasMessage(
                         "kaptan.gateway.pod-security.enforce: 'strict' is not a valid level: write"

@@ -46,6 +46,52 @@ class RestoredStoreIT {
         return ((KeyValueStore.WriteOutcome.Done) outcome).revision();
     }
 
+    /** The restored store runs at another port until it has passed the gateway's revision. */
+    @Test
+    @Timeout(120)
+    void aRestoredStoreThatHasOvertakenTheLostWritesIsNoticedToo() throws Exception {
+        var data = folder.resolve("data");
+        var copy = folder.resolve("copy");
+        try (var etcd = EtcdProcess.ofVersion35(data);
+                var store =
+                        new EtcdStore(
+                                etcd.endpoints(), Clock.systemUTC(), new SimpleMeterRegistry());
+                var gateway = TestGateway.on(store, folder);
+                var client = gateway.admin()) {
+            etcd.kill();
+            FileSystemUtils.copyRecursively(data, copy);
+            etcd.restart();
+            Polling.await("the store").ignoreExceptions().untilAsserted(store::currentRevision);
+            store.putExpiring("/leased/lost", new byte[1], 0, 3600);
+            create(store, "lost");
+            assertThat(gateway.get(client, MAPS).body()).contains("lost");
+            etcd.kill();
+
+            try (var restored = EtcdProcess.ofVersion35(copy);
+                    var other =
+                            new EtcdStore(
+                                    restored.endpoints(),
+                                    Clock.systemUTC(),
+                                    new SimpleMeterRegistry())) {
+                for (int i = 0; i < LOST_WRITES; i++) {
+                    create(other, "new-" + i);
+                }
+            }
+            FileSystemUtils.deleteRecursively(data);
+            FileSystemUtils.copyRecursively(copy, data);
+            etcd.restart();
+
+            Polling.await("a list")
+                    .untilAsserted(() ->
+                            assertThat(gateway.get(client, MAPS).body())
+                                    .contains("new-0")
+                                    .doesNotContain("\"lost\""));
+            assertThat(store.putExpiring("/leased/new", new byte[1], 0, 3600))
+                    .as("the shared lease is lost too")
+                    .isInstanceOf(KeyValueStore.WriteOutcome.Done.class);
+        }
+    }
+
     @Test
     @Timeout(120)
     void aStoreThatReturnsFromAnOlderCopyMakesClientsListAgain() throws Exception {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.etcd.api.Compare;
 import dev.kaptan.etcd.api.DeleteRangeRequest;
 import dev.kaptan.etcd.api.LeaseGrantRequest;
@@ -16,6 +17,8 @@ import dev.kaptan.gateway.store.EtcdLeaseManager;
 import dev.kaptan.gateway.store.StoreCallMonitor;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,8 @@ public final class EtcdStore implements KeyValueStore {
     private final EtcdUnaryCallExecutor calls;
     private final EtcdLeaseManager leases;
     private final EtcdWatchMultiplexer watches;
+    private final EtcdProgressSupport progress;
+    private final KeyspaceWatch keyspace;
 
     public EtcdStore(EtcdEndpoints endpoints, Clock clock, MeterRegistry meters) {
         this(endpoints, clock, meters, EtcdUnaryCallExecutor.DEADLINE);
@@ -49,7 +54,31 @@ public final class EtcdStore implements KeyValueStore {
         watchConnection = ReconnectingChannel.of(endpoints, executor);
         calls = new EtcdUnaryCallExecutor(callConnection, deadline, new StoreCallMonitor(meters));
         leases = new EtcdLeaseManager(this::grantLease, clock);
-        watches = new EtcdWatchMultiplexer(watchConnection, executor);
+        watches =
+                new EtcdWatchMultiplexer(watchConnection, new LostHistoryDetector(calls), executor);
+        progress = new EtcdProgressSupport(endpoints, executor);
+        keyspace = new KeyspaceWatch(watches);
+        Gauge.builder("apiserver.storage.size", calls, EtcdUnaryCallExecutor::databaseBytes)
+                .description("Size of the store's database, which counts towards its quota")
+                .baseUnit("bytes")
+                .tag("storage_cluster_id", "etcd-0")
+                .register(meters);
+    }
+
+    /** Compacts the store from now on, in turn with the other API servers. */
+    public void compactEvery(Duration interval) {
+        var compactor = compactor();
+        executor.submit(() -> {
+            while (true) {
+                Thread.sleep(interval);
+                requestProgress(); // so that an idle watch could resume afterwards
+                compactor.runRound();
+            }
+        });
+    }
+
+    EtcdCompactor compactor() {
+        return new EtcdCompactor(calls);
     }
 
     @Override
@@ -94,7 +123,15 @@ public final class EtcdStore implements KeyValueStore {
     @Override
     public WriteOutcome putExpiring(
             String key, byte[] value, long expectedModRevision, long ttlSeconds) {
-        return put(key, value, expectedModRevision, leases.leaseFor(ttlSeconds));
+        try {
+            return put(key, value, expectedModRevision, leases.leaseFor(ttlSeconds));
+        } catch (StoreException e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            leases.forget(ttlSeconds); // it was revoked, or lost in a restore
+            return put(key, value, expectedModRevision, leases.leaseFor(ttlSeconds));
+        }
     }
 
     private long grantLease(long seconds) {
@@ -156,12 +193,19 @@ public final class EtcdStore implements KeyValueStore {
 
     @Override
     public AutoCloseable watch(String prefix, long startRevision, Listener listener) {
-        return watches.watch(prefix, startRevision, listener);
+        return progress.check()
+                ? watches.watch(prefix, startRevision, listener)::run
+                : keyspace.watch(prefix, startRevision, listener);
     }
 
     @Override
     public void requestProgress() {
-        watches.requestProgress();
+        if (progress.isTrusted()) {
+            watches.requestProgress();
+        }
+        if (keyspace.isUsed()) {
+            executor.submit(() -> keyspace.reportProgressAt(currentRevision()));
+        }
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.kaptan.gateway.etcd;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.LeaseGrpc;
+import dev.kaptan.etcd.api.MaintenanceGrpc;
+import dev.kaptan.etcd.api.StatusRequest;
 import dev.kaptan.gateway.store.EtcdErrorMapper;
 import dev.kaptan.gateway.store.StoreCallMonitor;
 
@@ -21,10 +23,12 @@ import java.util.function.Function;
 final class EtcdUnaryCallExecutor {
 
     static final Duration DEADLINE = Duration.ofSeconds(10);
+    static final Duration STATUS_DEADLINE = Duration.ofSeconds(2);
     private static final int READ_ATTEMPTS = 3;
 
     private final KVGrpc.KVBlockingStub kv;
     private final LeaseGrpc.LeaseBlockingStub lease;
+    private final MaintenanceGrpc.MaintenanceBlockingStub maintenance;
     private final Duration deadline;
     private final StoreCallMonitor times;
     private final ReconnectingChannel reconnection;
@@ -33,6 +37,7 @@ final class EtcdUnaryCallExecutor {
             ReconnectingChannel reconnection, Duration deadline, StoreCallMonitor times) {
         kv = KVGrpc.newBlockingStub(reconnection.channel());
         lease = LeaseGrpc.newBlockingStub(reconnection.channel());
+        maintenance = MaintenanceGrpc.newBlockingStub(reconnection.channel());
         this.reconnection = reconnection;
         this.deadline = deadline;
         this.times = times;
@@ -69,6 +74,20 @@ final class EtcdUnaryCallExecutor {
             return call.apply(ready(lease));
         } catch (StatusRuntimeException e) {
             throw failure(e, 0);
+        }
+    }
+
+    /**
+     * Returns the size of the connected member's database, or NaN. Does not wait for a connection.
+     */
+    double databaseBytes() {
+        try {
+            return maintenance
+                    .withDeadlineAfter(STATUS_DEADLINE)
+                    .status(StatusRequest.getDefaultInstance())
+                    .getDbSize();
+        } catch (StatusRuntimeException e) {
+            return Double.NaN;
         }
     }
 

@@ -32,7 +32,7 @@ final class EtcdWatch {
         resumed = requested;
         requested = true;
         return WatchCreateRequest.newBuilder()
-                .setKey(EtcdKeyRanges.key(prefix))
+                .setKey(prefix.isEmpty() ? EtcdKeyRanges.after("") : EtcdKeyRanges.key(prefix))
                 .setRangeEnd(EtcdKeyRanges.prefixEnd(prefix))
                 .setStartRevision(nextRevision)
                 .setPrevKv(true)
@@ -45,6 +45,10 @@ final class EtcdWatch {
      */
     boolean isAheadOf(WatchResponse created) {
         return resumed && nextRevision - 1 > created.getHeader().getRevision();
+    }
+
+    void fail(StoreException cause) {
+        listener.failed(cause);
     }
 
     /** Passes a response to the listener. Returns false if the watch has ended. */

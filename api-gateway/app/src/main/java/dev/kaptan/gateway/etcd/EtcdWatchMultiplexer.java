@@ -1,6 +1,7 @@
 package dev.kaptan.gateway.etcd;
 
 import dev.kaptan.api.engine.storage.KeyValueStore.Listener;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.etcd.api.WatchCancelRequest;
 import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchProgressRequest;
@@ -30,7 +31,7 @@ import java.util.concurrent.Executor;
 /**
  * Multiplexes all watches of a store on one gRPC stream. If the connection is lost, the stream is
  * reopened and each watch resumes after its last delivered revision, so listeners see only a delay.
- * Only a compaction in the meantime ends a watch.
+ * Only a compaction or a restore in the meantime ends a watch.
  */
 final class EtcdWatchMultiplexer implements AutoCloseable {
 
@@ -52,6 +53,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
     private final WatchGrpc.WatchStub stub;
     private final ReconnectingChannel reconnection;
     private final Executor executor;
+    private final LostHistoryDetector history;
 
     /** This and the following fields are guarded by {@code this}. */
     private final Set<EtcdWatch> watches = new LinkedHashSet<>();
@@ -60,7 +62,9 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
     private boolean progressRequested;
     private boolean closed;
 
-    EtcdWatchMultiplexer(ReconnectingChannel reconnection, Executor executor) {
+    EtcdWatchMultiplexer(
+            ReconnectingChannel reconnection, LostHistoryDetector history, Executor executor) {
+        this.history = history;
         var headers = new Metadata();
         headers.put(HAS_LEADER, "true");
         this.reconnection = reconnection;
@@ -71,7 +75,8 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
                         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    synchronized AutoCloseable watch(String prefix, long startRevision, Listener listener) {
+    /** Returns the action that cancels the watch. */
+    synchronized Runnable watch(String prefix, long startRevision, Listener listener) {
         var watch = new EtcdWatch(prefix, startRevision, listener);
         watches.add(watch);
         if (current == null) {
@@ -105,6 +110,15 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         if (current != null) {
             current.cancel(watch);
         }
+    }
+
+    private void failAll(StoreException cause) {
+        List<EtcdWatch> all;
+        synchronized (this) {
+            all = List.copyOf(watches);
+            all.forEach(this::cancel);
+        }
+        all.forEach(watch -> watch.fail(cause));
     }
 
     private synchronized void connect() {
@@ -154,6 +168,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
 
         private long progressSentAt;
         private boolean responded;
+        private boolean verified;
         private boolean alive = true;
         private @Nullable StreamObserver<WatchRequest> requests;
 
@@ -223,10 +238,28 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
 
         @Override
         public void onNext(WatchResponse response) {
+            if (!verified) {
+                verifyHistory();
+            }
+            history.record(response);
             for (var recipient : recipients(response)) {
                 if (!recipient.deliver(response)) {
                     remove(recipient, response.getWatchId());
                 }
+            }
+        }
+
+        private void verifyHistory() {
+            try {
+                if (history.hasLostNewestEvent()) {
+                    log.error(
+                            "The store has lost writes, as after a restore. All clients must list"
+                                    + " again");
+                    failAll(StoreException.compacted(0, null));
+                }
+                verified = true;
+            } catch (StoreException unavailable) {
+                failAll(unavailable);
             }
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.identity.StoreIdentity;
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.testing.Polling;
@@ -169,6 +170,74 @@ class EtcdStoreIT {
             }
             assertThat(List.of(pods.next(), nodes.next())).containsOnly("progress " + now);
         }
+    }
+
+    /** etcd 3.4.23 would report progress at once, ahead of the events that it has yet to read. */
+    @Test
+    void progressNeverOvertakesTheEventsOfAWatchThatIsBehind() throws Exception {
+        long first = put("/pods/a", "1", 0);
+        long last = put("/other", "1", 0);
+        var seen = new RecordingListener();
+        try (var _ = store.watch("/pods/", first, seen)) {
+            Polling.await("a response")
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> {
+                        store.requestProgress();
+                        return !seen.isEmpty();
+                    });
+            assertThat(seen.next()).isEqualTo("put /pods/a 1");
+            Polling.await("progress")
+                    .until(() -> {
+                        store.requestProgress();
+                        return !seen.isEmpty();
+                    });
+            assertThat(seen.next()).isEqualTo("progress " + last);
+        }
+    }
+
+    @Test
+    void aCompactedWatchDoesNotEndTheOthers() throws Exception {
+        long first = put("/a", "1", 0);
+        long second = put("/a", "2", first);
+        compact(second);
+        var current = new RecordingListener();
+        var late = new RecordingListener();
+        try (var _ = store.watch("/", second + 1, current);
+                var _ = store.watch("/", first, late)) {
+            assertThat(late.next()).isEqualTo("failed COMPACTED");
+            put("/b", "1", 0);
+            assertThat(current.next()).isEqualTo("put /b 1");
+        }
+    }
+
+    private boolean isCompacted(long revision) {
+        try {
+            store.list("/", null, 0, revision);
+            return false;
+        } catch (StoreException e) {
+            return e.reason() == StoreException.Reason.COMPACTED;
+        }
+    }
+
+    @Test
+    void oneCompactorKeepsTheHistoryOfOneRoundAndAnotherSucceedsIt() {
+        var first = store.compactor();
+        var second = store.compactor();
+        first.runRound();
+        assertThat(store.get("compact_rev_key")).as("in an empty store").isNull();
+        long old = put(StoreIdentity.KEY, "1", 0);
+        first.runRound();
+        second.runRound();
+        long recent = put("/b", "1", 0);
+        assertThat(isCompacted(old)).isFalse();
+
+        first.runRound();
+        second.runRound();
+        assertThat(List.of(isCompacted(old), isCompacted(recent))).containsExactly(true, false);
+        assertThat(store.get("compact_rev_key").value()).asString().isEqualTo("" + (old + 1));
+
+        second.runRound();
+        assertThat(isCompacted(recent)).isTrue();
     }
 
     @Test

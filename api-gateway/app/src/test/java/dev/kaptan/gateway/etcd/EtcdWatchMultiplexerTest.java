@@ -2,7 +2,10 @@ package dev.kaptan.gateway.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.ResponseHeader;
+import dev.kaptan.etcd.api.StatusRequest;
+import dev.kaptan.etcd.api.StatusResponse;
 import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
@@ -14,6 +17,8 @@ import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.net.URI;
 import java.time.Clock;
@@ -55,12 +60,39 @@ class EtcdWatchMultiplexerTest {
         }
     }
 
+    private static final class CurrentVersion extends MaintenanceGrpc.MaintenanceImplBase {
+        @Override
+        public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
+            client.onNext(StatusResponse.newBuilder().setVersion("3.6.0").build());
+            client.onCompleted();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.3.27, false",
+        "3.4.30, false",
+        "3.4.31, true",
+        "3.5.0, false",
+        "3.5.9, false",
+        "3.5.12, false",
+        "3.5.13, true",
+        "3.6.0-rc.1, true",
+        "3.10.0, true",
+        "'', false",
+        "unknown, false"
+    })
+    void trustsTheProgressOfTheVersionsThatUpstreamTrusts(String version, boolean trusted) {
+        assertThat(EtcdProgressSupport.isReliable(version)).isEqualTo(trusted);
+    }
+
     @Test
     void waitersShareAProgressRequestThatIsRepeatedIfItHasNoResponse() throws Exception {
         var member = new BusyMember();
         var server =
                 Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
                         .addService(member)
+                        .addService(new CurrentVersion())
                         .build()
                         .start();
         var endpoints =

@@ -15,6 +15,10 @@ public final class EtcdErrorMapper {
      */
     private static final String COMPACTED = "required revision has been compacted";
 
+    /** The messages for etcd's limit and for gRPC's. Their codes have other meanings too. */
+    private static final Pattern TOO_LARGE =
+            Pattern.compile("request is too large|message (larger than max|exceeds maximum size)");
+
     private static final Pattern CONNECTION = Pattern.compile("cause=[\\w.$]+Exception: ([^\\n]+)");
 
     /** Errors that are specific to one member, so that another member may succeed. */
@@ -54,7 +58,10 @@ public final class EtcdErrorMapper {
                     text.contains("etcdserver: no leader")
                             ? StoreException.unavailable(text, thrown)
                             : StoreException.rejected(text, thrown);
-            default -> StoreException.rejected(text, thrown);
+            default ->
+                    TOO_LARGE.matcher(text).find()
+                            ? new StoreException.TooLarge(text, thrown)
+                            : StoreException.rejected(text, thrown);
         };
     }
 

@@ -51,6 +51,11 @@ public final class EtcdLeaseManager {
         return id;
     }
 
+    /** Stops sharing the current lease for a TTL. */
+    public synchronized void forget(long ttlSeconds) {
+        byTimeToLive.remove(ttlSeconds);
+    }
+
     private synchronized long reuse(long ttlSeconds) {
         var shared = byTimeToLive.get(ttlSeconds);
         if (shared == null || !shared.isUsable(clock.millis())) {

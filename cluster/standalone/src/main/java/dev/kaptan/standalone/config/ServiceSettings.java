@@ -199,7 +199,6 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                             .set(
                                     GatewayProperties::kubernetesVersion,
                                     options.features().release().toString())
-                            .set(GatewayProperties::store, store(options.store(pki)))
                             .set(
                                     GatewayProperties::storeIdFile,
                                     new DataDirectoryLayout(options.dataDirectory()).storeId())
@@ -231,6 +230,7 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                                             health(CONTROLLERS_PORT)))
                             .in(GatewayProperties::serviceAccount)
                             .set(GatewayProperties.ServiceAccount::signingKey, pki.file("sa.key"));
+                    setStore(gateway.in(GatewayProperties::store), options.store(pki));
                     addAdministratorsFiles(gateway);
                 });
     }
@@ -269,14 +269,16 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
         return Files.exists(file) ? file : null;
     }
 
-    private static GatewayProperties.Store store(StoreEndpoints store) {
+    private static void setStore(
+            PropertyBinder<GatewayProperties.Store> binder, StoreEndpoints store) {
         var tls = store.tls();
         var identity = store.identity();
-        return new GatewayProperties.Store(
-                store.uris(),
-                identity == null ? null : identity.certificate(),
-                identity == null ? null : identity.key(),
-                tls == null ? null : tls.ca());
+        binder.set(GatewayProperties.Store::endpoints, store.uris())
+                .set(
+                        GatewayProperties.Store::certificate,
+                        identity == null ? null : identity.certificate())
+                .set(GatewayProperties.Store::key, identity == null ? null : identity.key())
+                .set(GatewayProperties.Store::ca, tls == null ? null : tls.ca());
     }
 
     private String listenHost() {

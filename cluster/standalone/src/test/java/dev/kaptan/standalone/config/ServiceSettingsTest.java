@@ -28,6 +28,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -125,7 +126,8 @@ class ServiceSettingsTest {
         var uris = List.of(URI.create("https://10.0.0.1:2379"));
         var ca = directory.resolve("pki/etcd/ca.crt");
         assertThat(settings(StoreEndpoints.of(uris, ca, null, null), 1).gateway().store())
-                .isEqualTo(new GatewayProperties.Store(uris, null, null, ca));
+                .isEqualTo(
+                        new GatewayProperties.Store(uris, null, null, ca, Duration.ofMinutes(5)));
         var own = settings(null, 3, 1).gateway().store();
         assertThat(own.ca()).isEqualTo(ca);
         assertThat(own.certificate()).hasFileName("apiserver-etcd-client.crt");

@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.storage;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a store operation fails. */
-public final class StoreException extends RuntimeException {
+public sealed class StoreException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -20,6 +20,15 @@ public final class StoreException extends RuntimeException {
          * The store rejected the request because of its size, a lack of space or an internal error.
          */
         REJECTED
+    }
+
+    /** The rejection of a value that is larger than the store accepts. */
+    public static final class TooLarge extends StoreException {
+        private static final long serialVersionUID = 1L;
+
+        public TooLarge(String message, Throwable cause) {
+            super(Reason.REJECTED, message, cause);
+        }
     }
 
     private final Reason reason;

@@ -128,12 +128,25 @@ final class WriteSteps {
 
     private static ConditionalWriteResult write(PendingWrite pendingWrite) {
         try {
-            return attempt(pendingWrite);
+            return attemptWithinSizeLimit(pendingWrite);
         } catch (StoreException e) {
             if (e.reason() == StoreException.Reason.UNAVAILABLE) {
                 pendingWrite.effects().retainReservations();
             }
             throw e;
+        }
+    }
+
+    /** As upstream, managedFields give way to the content, unless the write is an apply. */
+    private static ConditionalWriteResult attemptWithinSizeLimit(PendingWrite pendingWrite) {
+        try {
+            return attempt(pendingWrite);
+        } catch (StoreException.TooLarge e) {
+            if (pendingWrite.recorded()
+                    || MetadataFields.of(pendingWrite.object()).remove("managedFields") == null) {
+                throw e;
+            }
+            return attempt(pendingWrite);
         }
     }
 

@@ -403,14 +403,15 @@ public final class WatchCache implements AutoCloseable {
         }
 
         /**
-         * Replaces the contents after a relist, and ends all watches because they may have missed
-         * events.
+         * Replaces the contents after a relist, and expires all watches because they may have
+         * missed events.
          */
         @Override
         public void replace(long listed, List<Entry> entries) {
             var fresh = CacheSnapshot.of(listed, undecryptable.decodeAll(entries));
             lock.lock();
             try {
+                indexedWatchers.forEach(CacheWatcher::expire);
                 indexedWatchers.endAll();
                 objects = fresh.objects();
                 undecryptable.retain(entries, fresh);
