@@ -2,6 +2,7 @@ package dev.kaptan.cli.command.troubleshoot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.engine.server.exchange.BoundedRequestBody;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.FileLimit;
@@ -43,7 +44,6 @@ public final class WhyCommand implements Callable<Integer> {
     /** The request body if no manifest is given. */
     private static final String EMPTY_BODY = "{}";
 
-    private static final int MAX_OBJECT_BYTES = 3 << 20;
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
@@ -120,7 +120,8 @@ public final class WhyCommand implements Callable<Integer> {
         if (documents.isEmpty()) {
             throw new UserException("no objects found in " + file);
         }
-        if (documents.stream().anyMatch(each -> each.getBytes(UTF_8).length > MAX_OBJECT_BYTES)) {
+        if (documents.stream()
+                .anyMatch(each -> each.getBytes(UTF_8).length > BoundedRequestBody.LIMIT_BYTES)) {
             throw new UserException(
                     file + " has an object that is larger than the API's limit of 3 MiB");
         }

@@ -3,6 +3,7 @@ package dev.kaptan.standalone.datadir;
 import static dev.kaptan.cluster.snapshot.SnapshotManifest.MAX_AGENTS;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
+import dev.kaptan.api.engine.storage.identity.StoreIdentity;
 import dev.kaptan.cluster.snapshot.SnapshotManifest;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.service.DurableFiles;
@@ -63,7 +64,7 @@ public record DataDirectoryLayout(Path directory) {
                     "scheduler.conf",
                     "shared-keys",
                     "store-created",
-                    "store-id");
+                    StoreIdentity.FILE);
 
     private static final List<String> DIRECTORIES =
             List.of("reserve", "engine", "nodes", "snapshots", "logs", "run", "pki");
@@ -90,7 +91,7 @@ public record DataDirectoryLayout(Path directory) {
 
     /** Returns the file by which the API server recognizes the cluster's store. */
     public Path storeId() {
-        return directory.resolve("store-id");
+        return directory.resolve(StoreIdentity.FILE);
     }
 
     /** Returns the directory of the {@link DiskReserve}. */

@@ -16,7 +16,9 @@ import java.util.Objects;
  */
 public final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
 
-    private static final int LIMIT_BYTES = 3 * 1024 * 1024;
+    /** The largest body, as upstream. */
+    public static final int LIMIT_BYTES = 3 * 1024 * 1024;
+
     private static final int PART_BYTES = 8 * 1024;
     private static final int RETRY_AFTER_SECONDS = 1;
 
